@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Records for how long the cluster has granted each lease, and checks that it keeps to that, even if the holder has ended. */
 final class LeaseLedger {
@@ -150,13 +151,17 @@ final class LeaseLedger {
     /** Returns the time of a new lease if it is one of those requested, and otherwise the longest of them. */
     private long grantedNanos(SimHost host, KvChange change) {
         Set<Long> requested = requestedNanos.get(change.value().orElseThrow());
-        return host.snapshot().keys().view().leases(Integer.MAX_VALUE).stream()
-                .filter(stored -> stored.lease() == change.lease())
-                .map(stored -> stored.timeToLive().toNanos())
+        return storedNanos(host, change.lease())
                 .flatMap(
                         nanos -> requested.stream().filter(each -> each / Simulation.MILLI == nanos / Simulation.MILLI))
                 .findAny()
                 .orElseGet(() -> Collections.max(requested));
+    }
+
+    private static Stream<Long> storedNanos(SimHost host, long number) {
+        return host.snapshot().keys().view().leases(Integer.MAX_VALUE).stream()
+                .filter(stored -> stored.lease() == number)
+                .map(stored -> stored.timeToLive().toNanos());
     }
 
     /** A holder that shortens its lease gives up what was promised before. */
@@ -164,18 +169,15 @@ final class LeaseLedger {
         if (!lease.mayChange) {
             return;
         }
-        host.snapshot().keys().view().leases(Integer.MAX_VALUE).stream()
-                .filter(stored -> stored.lease() == number && lease.epoch.equals(host.epoch))
-                .map(stored -> stored.timeToLive().toNanos())
-                .forEach(nanos -> {
-                    simulation.trace.reached("held lease lengthened", nanos > lease.durationNanos);
-                    if (nanos < lease.durationNanos) {
-                        simulation.trace.reached("held lease shortened", true);
-                        lease.promisedUntilNanos = 0;
-                        grantedUntilByToken.put(lease.token, simulation.cluster.nanos() + nanos);
-                    }
-                    lease.durationNanos = nanos;
-                });
+        storedNanos(host, number).filter(any -> lease.epoch.equals(host.epoch)).forEach(nanos -> {
+            simulation.trace.reached("held lease lengthened", nanos > lease.durationNanos);
+            if (nanos < lease.durationNanos) {
+                simulation.trace.reached("held lease shortened", true);
+                lease.promisedUntilNanos = 0;
+                grantedUntilByToken.put(lease.token, simulation.cluster.nanos() + nanos);
+            }
+            lease.durationNanos = nanos;
+        });
     }
 
     /** Requires that a leader that has applied all committed entries plans to end no lease early. Most would be renewed before it did. */

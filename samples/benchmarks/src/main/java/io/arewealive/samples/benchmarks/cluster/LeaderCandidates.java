@@ -1,5 +1,6 @@
 package io.arewealive.samples.benchmarks.cluster;
 
+import io.arewealive.samples.benchmarks.harness.CpuMonitor;
 import io.arewealive.samples.benchmarks.harness.RecordedProcess;
 import io.arewealive.samples.benchmarks.harness.Wait;
 import java.io.IOException;
@@ -29,6 +30,12 @@ public final class LeaderCandidates implements AutoCloseable {
     @FunctionalInterface
     public interface Launcher {
         RecordedProcess start(int i) throws IOException;
+    }
+
+    /** What happens to the process of the leader. */
+    @FunctionalInterface
+    public interface Fault {
+        void apply(RecordedProcess process) throws IOException, InterruptedException;
     }
 
     public LeaderCandidates(Launcher launcher) {
@@ -75,6 +82,17 @@ public final class LeaderCandidates implements AutoCloseable {
                         .map(LeaderCandidates::timestamp)
                         .filter(nanos -> nanos - since >= 0)
                         .min(Comparator.naturalOrder()));
+    }
+
+    /** Lets the leader fail on an idle machine, and starts it again afterwards. Returns the time until another process has acted. */
+    public double takeoverMillis(Fault fault) throws IOException, InterruptedException {
+        CpuMonitor.awaitIdle();
+        int victim = leader();
+        long begin = System.nanoTime();
+        fault.apply(process(victim));
+        double millis = Wait.millis(begin, awaitNewLeader(victim, begin));
+        restart(victim);
+        return millis;
     }
 
     /** Returns how often another process has acted than just before. */

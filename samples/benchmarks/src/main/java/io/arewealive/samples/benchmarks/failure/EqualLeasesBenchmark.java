@@ -9,7 +9,6 @@ import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuLimit;
 import io.arewealive.samples.benchmarks.harness.CpuMonitor;
 import io.arewealive.samples.benchmarks.harness.RecordedProcess;
-import io.arewealive.samples.benchmarks.harness.Wait;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
 import java.io.IOException;
@@ -60,24 +59,15 @@ public final class EqualLeasesBenchmark {
         var rounds = new Rounds();
         try (var candidates = new LeaderCandidates(launcher)) {
             candidates.startAll();
-            for (int round = 0; round < 2 * context.rounds(); round++) {
-                CpuMonitor.awaitIdle();
-                int victim = candidates.leader();
-                boolean hangs = round % 2 == 0;
-                long begin = System.nanoTime();
-                if (hangs) {
-                    candidates.process(victim).signal("STOP");
-                } else {
-                    candidates.process(victim).killWithDescendants();
-                }
+            for (int round = 0; round < context.rounds(); round++) {
                 rounds.add(
-                        prefix
-                                + (hangs
-                                        ? MeasurementNames.SERVICE_HANG_FAILOVER
-                                        : MeasurementNames.CONTAINER_CRASH_FAILOVER),
+                        prefix + MeasurementNames.SERVICE_HANG_FAILOVER,
                         "ms",
-                        Wait.millis(begin, candidates.awaitNewLeader(victim, begin)));
-                candidates.restart(victim);
+                        candidates.takeoverMillis(process -> process.signal("STOP")));
+                rounds.add(
+                        prefix + MeasurementNames.CONTAINER_CRASH_FAILOVER,
+                        "ms",
+                        candidates.takeoverMillis(RecordedProcess::killWithDescendants));
             }
             if (CpuLimit.isAvailable()) {
                 CpuMonitor.awaitIdle();

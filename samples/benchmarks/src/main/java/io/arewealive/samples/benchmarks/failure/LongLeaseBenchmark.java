@@ -8,7 +8,7 @@ import io.arewealive.samples.benchmarks.cluster.WatchedTask.Episode;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuLimit;
 import io.arewealive.samples.benchmarks.harness.CpuMonitor;
-import io.arewealive.samples.benchmarks.harness.Wait;
+import io.arewealive.samples.benchmarks.harness.RecordedProcess;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
 import java.io.IOException;
@@ -77,22 +77,15 @@ public final class LongLeaseBenchmark {
                 var candidates =
                         new LeaderCandidates(AwaCandidateLauncher.limited(context, List.of(first, second, third)))) {
             candidates.startAll();
-            for (int round = 0; round < 2 * context.rounds(); round++) {
-                CpuMonitor.awaitIdle();
-                int victim = candidates.leader();
-                boolean hangs = round % 2 == 0;
-                long begin = System.nanoTime();
-                if (hangs) {
-                    candidates.process(victim).signal("STOP");
-                } else {
-                    candidates.process(victim).kill();
-                }
-                String fault = hangs ? MeasurementNames.SERVICE_HANG_FAILOVER : MeasurementNames.SERVICE_CRASH_FAILOVER;
+            for (int round = 0; round < context.rounds(); round++) {
                 rounds.add(
-                        MeasurementNames.LONG_LEASE + fault,
+                        MeasurementNames.LONG_LEASE + MeasurementNames.SERVICE_HANG_FAILOVER,
                         "ms",
-                        Wait.millis(begin, candidates.awaitNewLeader(victim, begin)));
-                candidates.restart(victim);
+                        candidates.takeoverMillis(process -> process.signal("STOP")));
+                rounds.add(
+                        MeasurementNames.LONG_LEASE + MeasurementNames.SERVICE_CRASH_FAILOVER,
+                        "ms",
+                        candidates.takeoverMillis(RecordedProcess::kill));
             }
         }
         rounds.report(context.report(), "default");
