@@ -1,6 +1,5 @@
 package io.arewealive.core.base.values;
 
-import io.arewealive.core.consensus.raft.Entry;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
