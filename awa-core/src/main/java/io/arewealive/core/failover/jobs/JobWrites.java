@@ -24,7 +24,7 @@ public final class JobWrites {
 
     private static final long SHORT_RUN_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** For how long nothing is shared after a refusal. The log may know of a node with an earlier version that this one has never heard. */
+    /** For how long nothing is shared after a refusal. The leader may know of a node with an earlier version that the status does not show. */
     private static final long REFUSAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final int MAX_BYTES = 128 * 1024;

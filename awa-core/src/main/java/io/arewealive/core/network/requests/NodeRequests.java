@@ -112,7 +112,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
         var inTurn = new SequentialListener(listener);
         for (String name : nodes) {
             Optional<NodeStatus> node = seen.nodes().stream()
-                    .filter(each -> each.name().equals(name))
+                    .filter(each -> each.name().equals(name) && each.software().isPresent()) // this node has heard it
                     .findFirst();
             if (node.isEmpty() || node.get().protocol().isEmpty()) {
                 inTurn.accept(new Answer.Missing(name));

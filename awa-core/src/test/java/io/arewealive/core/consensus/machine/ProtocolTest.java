@@ -27,6 +27,7 @@ import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -36,6 +37,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Role;
 import java.time.Duration;
 import java.util.List;
@@ -119,6 +121,24 @@ class ProtocolTest {
         for (int number = 1; number <= 3; number++) {
             assertEquals("done", cluster.writeAndWait(number, NEWER_WRITE).explain());
         }
+    }
+
+    @Test
+    void statusShowsTheRecordedVersionOfANodeThatWasNeverHeard() {
+        LocalCluster cluster = startThree(1);
+        cluster.kill(3);
+        cluster.host(3).protocol = Protocol.VERSION - 1;
+        cluster.boot(cluster.host(3));
+        cluster.run(Duration.ofSeconds(5));
+        cluster.kill(3);
+
+        cluster.start(4, false);
+        cluster.run(Duration.ofSeconds(10));
+
+        assertEquals(
+                Optional.of("n3"),
+                Protocols.findEarlier(cluster.host(4).snapshot().status(), Protocol.VERSION)
+                        .map(NodeStatus::name));
     }
 
     @Test

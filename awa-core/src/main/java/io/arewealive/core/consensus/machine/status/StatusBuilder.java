@@ -179,12 +179,21 @@ public final class StatusBuilder {
                         ? optional(facts.map(f -> (f.uptimeMillis() + factsAgeMillis) / 1000))
                         : OptionalLong.empty(),
                 facts.map(NodeFacts::software),
-                optional(facts.map(f -> (long) f.protocol())),
+                optional(facts.map(NodeFacts::protocol)
+                        .or(() -> recordedProtocol(id, state))
+                        .map(Integer::longValue)),
                 context.maintenance(id),
                 withFlapping(id, reason(node, state, peer, facts)),
                 facts.flatMap(each -> each.platform().java()),
                 source.map(each -> context.nameOf(each.node())),
                 source.flatMap(Source::time));
+    }
+
+    /** An absent node holds back new formats, also if only other nodes have heard it. One that is online is about to report its version. */
+    private Optional<Integer> recordedProtocol(NodeId id, NodeState state) {
+        return state != NodeState.ONLINE && context.state().hasRecordedProtocol(id)
+                ? Optional.of(context.state().protocol(id))
+                : Optional.empty();
     }
 
     /** The node from which the state of a distant node comes, and the time at which that node last vouched for it. */
