@@ -241,14 +241,18 @@ class TrapIT {
     }
 
     @Test
-    void reportsLossAndReturnOfQuorumOnce() throws Exception {
+    void reportsEachLossAndReturnOfQuorumOnce() throws Exception {
         receive();
         try (var agent = new SnmpExtension().open(awa)) {
-            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.CRITICAL, "cluster", alert("no-quorum", true));
-            awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", alert("no-quorum", false));
+            for (int loss = 0; loss < 2; loss++) {
+                awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.CRITICAL, "cluster", alert("no-quorum", true));
+                awa.emit(EventStream.LOCAL, EventType.QUORUM, Severity.INFO, "cluster", alert("no-quorum", false));
+            }
+            leaderElected("web-1");
 
-            await("awaQuorumRegained");
-            assertEquals(1, received("awaQuorumLost"), this::log);
+            await("awaLeaderChanged");
+            assertEquals(2, received("awaQuorumLost"), this::log);
+            assertEquals(2, received("awaQuorumRegained"), this::log);
             assertTrue(log().contains("awaEventNumber.0 = Counter64: 0"), this::log);
         }
     }

@@ -79,6 +79,7 @@ class TakeoverRulesTest {
         STARTED     | leased frozen               | blocked 10
         STARTED     | fence replaced              | blocked 10
         STARTED     | fence replaced probed       | STOPPED 0
+        STARTED     | fence replaced probed moved | blocked 10
         STARTED     | agent replaced probed       | blocked 10
         STARTED     | failed-fence replaced probed | blocked 10
         STOPPED     | leased                      | release 10
@@ -138,7 +139,7 @@ class TakeoverRulesTest {
                 "proof",
                 "failure");
         var presence = new Presence(
-                new Presence.Host(other, "db-2", "localhost", has("unwritten") ? 0 : 1),
+                new Presence.Host(other, "db-2", has("moved") ? "former.test" : "localhost", has("unwritten") ? 0 : 1),
                 state,
                 step(0).view().round(),
                 run,
