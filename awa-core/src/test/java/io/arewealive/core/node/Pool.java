@@ -42,10 +42,7 @@ enum Pool {
                         Map.of("Url", url, "Username", user, "Password", "", "DriverClassName", DRIVER));
             case DBCP2 ->
                 bean(load("dbcp2", "org.apache.commons.dbcp2.BasicDataSource"), Map.of("Url", url, "Username", user));
-            case C3P0 ->
-                bean(
-                        load("c3p0", "com.mchange.v2.c3p0.ComboPooledDataSource"),
-                        Map.of("JdbcUrl", url, "User", user, "Password", "", "DriverClass", DRIVER));
+            case C3P0 -> c3p0(url, user);
             case AGROAL -> agroal(url, user);
             case UNKNOWN -> unknown(url, user);
         };
@@ -57,6 +54,15 @@ enum Pool {
             type.getMethod("set" + property.getKey(), String.class).invoke(pool, property.getValue());
         }
         return (DataSource) pool;
+    }
+
+    /** Keeps its initial size. It takes connections back on other threads, so the same use would grow two pools differently. */
+    private static DataSource c3p0(String url, String user) throws Exception {
+        Class<?> type = load("c3p0", "com.mchange.v2.c3p0.ComboPooledDataSource");
+        DataSource pool = bean(type, Map.of("JdbcUrl", url, "User", user, "Password", "", "DriverClass", DRIVER));
+        type.getMethod("setMaxPoolSize", int.class)
+                .invoke(pool, type.getMethod("getInitialPoolSize").invoke(pool));
+        return pool;
     }
 
     /** Agroal has no default size. */
