@@ -133,11 +133,13 @@ class PowerOffTest {
             Duration took = cluster.stop(order.get(i));
             assertTrue(took.toMillis() < 1_000, () -> order + ": a stop took " + took);
             boolean losesQuorum = hasQuorum && size - i - 1 <= voterCount / 2 && i < size - 1;
+            List<String> notes = cluster.host(order.get(i)).logLines;
             assertEquals(
                     losesQuorum,
-                    cluster.host(order.get(i)).logLines.stream()
-                            .anyMatch(note -> note.startsWith("this stop leaves the cluster without a quorum")));
-            cluster.run(Duration.ofMillis(300L * (order.get(0) % 3)));
+                    notes.stream().anyMatch(note -> note.startsWith("this stop leaves the cluster without a quorum")),
+                    () -> order + ": " + notes + cluster.describe());
+            // The next node can only warn once the notice of this stop has reached it.
+            cluster.run(Duration.ofMillis(1 + 300L * (order.get(0) % 3)));
         }
 
         List<Integer> voters = voters(order.get(size - 1));
