@@ -67,6 +67,8 @@ class ShownProblemsTest {
         "ONLINE, true, false, 'warning on db-2: broken'",
         "ONLINE, true, true, warning broken",
         "ONLINE, false, false, ''",
+        "SUSPECT, true, false, ''",
+        "LEFT, true, false, ''",
         "OFFLINE, true, false, ''"
     })
     void problemOfAnotherOnlineNodeIsShownOnce(NodeState state, boolean quorum, boolean hasItToo, String expected) {

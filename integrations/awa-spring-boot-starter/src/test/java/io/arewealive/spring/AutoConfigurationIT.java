@@ -64,6 +64,25 @@ class AutoConfigurationIT {
         }
     }
 
+    static class Report {
+        @ClusterScheduled(name = "${tenant}-report", cron = "* * * * * *")
+        public void write() {
+            throw new IllegalStateException("planted");
+        }
+    }
+
+    @Test
+    void metricsOfAJobHaveItsResolvedName() {
+        var context = applications.start(List.of(Report.class), "awa.first=true", "tenant=north");
+        var registry = new SimpleMeterRegistry();
+        context.getBean(MeterBinder.class).bindTo(registry);
+
+        var failing =
+                registry.get("awa.job.failing").tag("name", "north-report").gauge();
+
+        awaiting().until(() -> failing.value() == 1);
+    }
+
     @Test
     void namesClusterAfterApplicationAndAppliesCustomizers() {
         var context = applications.start(

@@ -58,6 +58,18 @@ class WebhookChannelTest {
     }
 
     @Test
+    void summaryIsClearedOnlyIfNoAlertIsOpen() {
+        Alert open = alert("it failed", Optional.empty());
+        List<Alert> ended = List.of(alert("it failed", Optional.of(new Alert.End(2, TIME, EndReason.ENDED))));
+
+        JsonObject oneLeft = json(new Notice.Summary("id-s", TIME, ended, List.of(open), true));
+        JsonObject noneLeft = json(new Notice.Summary("id-s", TIME, ended, List.of(), true));
+
+        assertEquals("raised", oneLeft.getString("state"));
+        assertEquals("cleared", noneLeft.getString("state"));
+    }
+
+    @Test
     void summaryListsOpenAlertsAndTransitions() {
         Alert open = alert("it failed", Optional.empty());
         Alert paused = alert("it failed", Optional.of(new Alert.End(2, TIME, EndReason.PAUSED)));
