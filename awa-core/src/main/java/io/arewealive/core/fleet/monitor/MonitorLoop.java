@@ -11,7 +11,6 @@ import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.rules.Decision;
-import io.arewealive.core.fleet.rules.FailureCrossCheck;
 import io.arewealive.core.fleet.rules.FleetView;
 import io.arewealive.core.fleet.rules.TargetController;
 import io.arewealive.core.fleet.service.CheckRepair;
@@ -54,7 +53,6 @@ public final class MonitorLoop {
     private final Executor workers;
     private final Runnable wake;
     private final BiConsumer<String, Runnable> isolation;
-    private final FailureCrossCheck crossCheck = new FailureCrossCheck();
     private final ProbeScheduler scheduler;
     private final Targets targets;
     private final Map<String, DefinitionSource> sources = new ConcurrentHashMap<>();
@@ -86,7 +84,7 @@ public final class MonitorLoop {
         this.isolation = isolation;
         this.scheduler = new ProbeScheduler(workers, context.nanos(), context.wall(), wake);
         this.targets = new Targets(
-                definition -> new TargetController(definition, mayStop.test(definition.name()), crossCheck),
+                definition -> new TargetController(definition, mayStop.test(definition.name())),
                 target -> scheduler.setProbed(target, false));
         this.updateNanos = now();
     }
@@ -182,7 +180,7 @@ public final class MonitorLoop {
     /** Stores what this node monitors, if that has changed. Returns whether it had not. */
     private boolean isProberStored(FleetView view) {
         String id = view.status().viewerId().toString();
-        SortedSet<String> unreachable = crossCheck.unreachable(now());
+        SortedSet<String> unreachable = targets.unreachable();
         Optional<StoredRecord<Prober>> record =
                 Optional.ofNullable(view.records().probers().get(id));
         var inputs = new ProberInputs(

@@ -114,6 +114,14 @@ final class Targets {
                         .key());
     }
 
+    /** Returns the keys of the targets that this node leaves to others. */
+    SortedSet<String> unreachable() {
+        return all().stream()
+                .filter(TargetController::isUnreachable)
+                .map(target -> target.definition().key())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     /** Returns what the cluster needs to know of these targets. */
     Prober describe(ClusterStatus status, Instant since, SortedSet<String> unreachable) {
         SortedMap<String, List<String>> actions = new TreeMap<>();

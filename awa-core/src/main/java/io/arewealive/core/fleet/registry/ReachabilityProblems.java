@@ -7,6 +7,8 @@ import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,19 +20,28 @@ final class ReachabilityProblems {
 
     private static final int MAX_LISTED = 5;
 
+    /** The time for a node that reaches a steady service to take it back. */
+    private static final Duration MARGIN = Duration.ofMinutes(1);
+
     private ReachabilityProblems() {}
 
-    static List<Problem> of(Collection<Prober> available, Map<String, ServiceRecord> records) {
+    /** Returns from when a handover of this service shows a fault of the route. Until then, an outage of the service explains it. */
+    static Instant shownFrom(ServiceRecord record) {
+        return record.steadyFrom().plus(MARGIN);
+    }
+
+    static List<Problem> of(Collection<Prober> available, Map<String, ServiceRecord> records, Instant now) {
         return available.stream()
-                .flatMap(prober -> problem(prober, running(prober, records)).stream())
+                .flatMap(prober -> problem(prober, running(prober, records, now)).stream())
                 .toList();
     }
 
-    private static List<String> running(Prober prober, Map<String, ServiceRecord> records) {
+    private static List<String> running(Prober prober, Map<String, ServiceRecord> records, Instant now) {
         return prober.unreachable().stream()
                 .flatMap(Collection::stream)
                 .filter(key -> Optional.ofNullable(records.get(key))
-                        .filter(record -> record.code() == StateCode.RUNNING)
+                        .filter(record -> record.code() == StateCode.RUNNING
+                                && !shownFrom(record).isAfter(now))
                         .isPresent())
                 .map(Level::nameIn)
                 .toList();
@@ -48,7 +59,6 @@ final class ReachabilityProblems {
                 "cannot reach services that another node can reach: "
                         + services.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
                         + more,
-                "check the routes and the firewall of " + prober.name()
-                        + "; this is shown for 10 minutes after the last failure"));
+                "check the routes and the firewall of " + prober.name()));
     }
 }

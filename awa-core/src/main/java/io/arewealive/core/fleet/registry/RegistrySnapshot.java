@@ -172,6 +172,11 @@ public record RegistrySnapshot(
                         restarts.values().stream()
                                 .flatMap(read -> read.record().stream())
                                 .map(RestartRecord::shownUntil),
+                        allProbers().stream()
+                                .flatMap(prober -> prober.unreachable().stream())
+                                .flatMap(Set::stream)
+                                .flatMap(key -> state(key).stream())
+                                .map(ReachabilityProblems::shownFrom),
                         idlePackages.values().stream().flatMap(List::stream).map(IdlePackage::until))
                 .flatMap(Function.identity())
                 .filter(now::isBefore)

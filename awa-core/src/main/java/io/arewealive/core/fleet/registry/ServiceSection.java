@@ -200,7 +200,7 @@ public final class ServiceSection {
                         .toList(),
                 Stream.of(
                                 differences(actions.available()),
-                                ReachabilityProblems.of(actions.available(), records),
+                                ReachabilityProblems.of(actions.available(), records, actions.now()),
                                 UnmatchedChecks.of(page, status),
                                 UnreliableStates.flapping(records, page, status, actions.now()),
                                 UnreliableStates.restarted(records, page, status, actions.now()),

@@ -6,22 +6,17 @@ import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.heartbeat.StateCode;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
  * Lets another node probe a service before a connection failure is reported. Otherwise, a node that has lost its own route would report
  * every service that it monitors. Not thread-safe.
+ *
+ * <p>The first node keeps probing. It takes the service back once it reaches it and the state is steady, so that one node counts a series of outages.
  */
-public final class FailureCrossCheck {
-
-    private static final long HANDED_OVER_NANOS = Duration.ofMinutes(10).toNanos();
+final class FailureCrossCheck {
 
     /** These include a refused login, which may depend on the address of this node. */
     private static final Set<StateCode> NO_CONNECTION = Set.of(StateCode.SILENT, StateCode.DATABASE_SILENT);
@@ -29,24 +24,39 @@ public final class FailureCrossCheck {
     /** Addresses that mean a different host on each node. */
     private static final Pattern LOCAL = Pattern.compile("localhost|127\\..*|::1|\\[::1]|0\\.0\\.0\\.0");
 
-    /** The time at which each service that was handed over returns to this node, by its key. */
-    private final Map<String, Long> returnNanosByKey = new HashMap<>();
+    private final ServiceDefinition service;
+    private boolean isUnreachable;
 
-    /** Returns the keys of the services that this node cannot reach. */
-    public SortedSet<String> unreachable(long nanos) {
-        returnNanosByKey.values().removeIf(end -> end - nanos <= 0);
-        return new TreeSet<>(returnNanosByKey.keySet());
+    FailureCrossCheck(ServiceDefinition service) {
+        this.service = service;
+    }
+
+    /** Returns whether this node leaves the service to the others. */
+    boolean isUnreachable() {
+        return isUnreachable;
+    }
+
+    void takeBackIfReached(Observation found, FleetView view) {
+        if (isUnreachable && !hasNoConnection(found)) {
+            isUnreachable = view.records()
+                    .state(service.key())
+                    .filter(record -> record.steadyFrom().isAfter(view.now()))
+                    .isPresent();
+        }
+    }
+
+    private static boolean hasNoConnection(Observation found) {
+        return found.presence() == Presence.SILENT
+                || found.presence() == Presence.REFUSED
+                || NO_CONNECTION.contains(found.code());
     }
 
     /**
      * Hands the service over to another node if it was running, cannot be reached now, and none of the other nodes that monitor it has
      * failed to reach it yet.
      */
-    boolean isHandedOver(ServiceDefinition service, Observation found, FleetView view, long nanos) {
-        boolean hasNoConnection = found.presence() == Presence.SILENT
-                || found.presence() == Presence.REFUSED
-                || NO_CONNECTION.contains(found.code());
-        if (!hasNoConnection) {
+    boolean isHandedOver(Observation found, FleetView view) {
+        if (!hasNoConnection(found)) {
             return false;
         }
         boolean wasRunning = view.records()
@@ -64,7 +74,7 @@ public final class FailureCrossCheck {
                 || others.stream().anyMatch(each -> each.unreachable().isEmpty() || each.cannotReach(service.key()))) {
             return false;
         }
-        returnNanosByKey.put(service.key(), nanos + HANDED_OVER_NANOS);
+        isUnreachable = true;
         return true;
     }
 }

@@ -44,10 +44,10 @@ public final class TargetController {
     private OptionalLong failingSinceNanos = OptionalLong.empty();
 
     /** @param mayStop whether the target is a machine that may stop without a request */
-    public TargetController(ServiceDefinition definition, boolean mayStop, FailureCrossCheck crossCheck) {
+    public TargetController(ServiceDefinition definition, boolean mayStop) {
         this.definition = definition;
         this.mayStop = mayStop;
-        this.crossCheck = crossCheck;
+        this.crossCheck = new FailureCrossCheck(definition);
         this.repairs = new Repairs(definition);
         this.results = new ProbeResults(definition.service().retries());
         this.reports = new StateReports(definition, mayStop);
@@ -65,14 +65,21 @@ public final class TargetController {
         if (wasReporter && !isReporter) {
             reports = new StateReports(definition, mayStop);
         }
-        if (!isReporter && !isRestarter && lastProbeNanos.isPresent()) {
+        results.confirmed().ifPresent(found -> crossCheck.takeBackIfReached(found, view));
+        boolean isProbed = isReporter || isRestarter || isUnreachable();
+        if (!isProbed && lastProbeNanos.isPresent()) {
             results = new ProbeResults(definition.service().retries());
             repairs.startOver();
             desiredRevision = OptionalLong.empty();
             lastProbeNanos = OptionalLong.empty();
             failingSinceNanos = OptionalLong.empty();
         }
-        return isReporter || isRestarter;
+        return isProbed;
+    }
+
+    /** Returns whether this node leaves the target to others, because it has failed to reach it. */
+    public boolean isUnreachable() {
+        return crossCheck.isUnreachable();
     }
 
     /** Adds the result of a probe. Returns whether {@link #decide} should be called at once. */
@@ -146,7 +153,7 @@ public final class TargetController {
         }
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
             confirmed
-                    .filter(found -> !crossCheck.isHandedOver(definition, found, view, nanos))
+                    .filter(found -> !crossCheck.isHandedOver(found, view))
                     .flatMap(found -> reports.next(repairs.describe(found, view.now()), failedDependency, view, nanos))
                     .ifPresent(change -> decisions.add(new Decision.Store(change)));
         }

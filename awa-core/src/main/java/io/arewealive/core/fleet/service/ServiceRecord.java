@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.service;
 
+import io.arewealive.core.consensus.state.Flapping;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.heartbeat.StateCode;
 import java.time.Instant;
@@ -56,6 +57,11 @@ public record ServiceRecord(
                 || (code != StateCode.STOPPED && previous.equals(Optional.of(StateCode.RUNNING)));
         return now != StateCode.RUNNING
                 && (hasStoppedUnexpectedly || (now == StateCode.STOPPED && hasRun && cause.isEmpty()));
+    }
+
+    /** Returns when its latest change no longer counts as recent. A first state is no change. */
+    public Instant steadyFrom() {
+        return previous.isEmpty() ? Instant.EPOCH : since.plus(Flapping.WINDOW);
     }
 
     /** Returns whether it serves its clients, so that actions treat it as running. */

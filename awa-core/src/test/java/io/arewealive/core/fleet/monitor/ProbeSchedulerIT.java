@@ -3,7 +3,6 @@ package io.arewealive.core.fleet.monitor;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.fleet.rules.FailureCrossCheck;
 import io.arewealive.core.fleet.rules.TargetController;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.heartbeat.Finding;
@@ -156,7 +155,6 @@ class ProbeSchedulerIT {
     private static TargetController monitored(String name, Duration timeout, Probe probe) {
         return new TargetController(
                 new ServiceDefinition(Service.named(name).withInterval(Duration.ofSeconds(1), timeout, 0), probe),
-                false,
-                new FailureCrossCheck());
+                false);
     }
 }
