@@ -57,7 +57,7 @@ final class Deliveries {
             List<NodeId> before = sendersBefore(receiver.name(), snapshot.status());
             state.next(
                             direct.log(),
-                            before.stream().noneMatch(direct::wasOnlineAtRaise),
+                            before.stream().noneMatch(direct::isKnownTo),
                             records.flatMap(each -> stored(receiver, snapshot, each, before.size())),
                             nanos(),
                             context.clusterTime())

@@ -30,7 +30,7 @@ public final class DirectAlerts {
     private AlertLog log = AlertLog.EMPTY;
     private boolean hasHadQuorum;
     private String lastSharedId = "";
-    private final Set<NodeId> onlineAtRaise = new HashSet<>();
+    private final Set<NodeId> observers = new HashSet<>();
 
     /**
      * Evaluates the status.
@@ -45,11 +45,18 @@ public final class DirectAlerts {
         var observation = new Observation(problems(status, now.problems()), hold, now.nanos(), now.time());
         Changes changes = tracker.step(observation, List.of(), log.openReports(), any -> true);
         if (!changes.raised().isEmpty()) {
-            onlineAtRaise.clear();
-            online(status).forEach(node -> onlineAtRaise.add(node.id()));
+            observers.clear();
+            if (changes.raised().stream().allMatch(DirectAlerts::isObservedByOthers)) {
+                online(status).forEach(node -> observers.add(node.id()));
+            }
         }
         log = log.with(changes, now.time(), number -> newId(logEnd, now.time(), number))
                 .pruned(0, now.time());
+    }
+
+    /** The others lack the quorum, too, or find this node offline. Only the writer learns that the store has refused an alert. */
+    private static boolean isObservedByOthers(Report report) {
+        return report.key().code() == ProblemCode.NO_QUORUM;
     }
 
     /** Takes a status between two steps, in which a new node may have had its quorum. */
@@ -110,8 +117,8 @@ public final class DirectAlerts {
         return log;
     }
 
-    /** Returns whether a node was online when the latest alert was raised. One that has come since knows nothing of it. */
-    public boolean wasOnlineAtRaise(NodeId node) {
-        return onlineAtRaise.contains(node);
+    /** Returns whether a node has observed the cause of the latest alert. One that has come since knows nothing of it. */
+    public boolean isKnownTo(NodeId node) {
+        return observers.contains(node);
     }
 }

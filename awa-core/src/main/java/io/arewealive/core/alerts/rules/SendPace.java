@@ -5,7 +5,10 @@ import java.time.Duration;
 /** Limits how often a receiver is contacted: by a token bucket while it accepts messages, and by a growing pause while it fails. Not thread-safe. */
 public final class SendPace {
     private static final long MAX_AT_ONCE = 10;
-    private static final long REFILL_NANOS = Duration.ofSeconds(20).toNanos();
+
+    /** Shorter than the wait of the next sender in {@link Delivery}, which would otherwise continue with tokens of its own. */
+    private static final long REFILL_NANOS = Duration.ofSeconds(12).toNanos();
+
     private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
 

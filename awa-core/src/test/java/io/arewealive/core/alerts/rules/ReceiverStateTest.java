@@ -137,14 +137,14 @@ class ReceiverStateTest {
     }
 
     @Test
-    void steadyStreamIsLimitedToThreeMessagesAMinute() {
+    void steadyStreamIsLimitedToFiveMessagesAMinute() {
         int messages = 0;
         for (int i = 0; i < 600; i++) {
             log = cleared(raised(log, "s", WARNING), "s");
             messages += run(1).size();
         }
 
-        assertEquals(10 + 29, messages);
+        assertEquals(10 + 49, messages);
     }
 
     @Test
