@@ -1,0 +1,235 @@
+package io.arewealive.core.scenario;
+
+import static io.arewealive.core.scenario.AlertLifeTest.warning;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.kv.KvWrite;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which node sends what to a receiver, and when. */
+class AlertDeliveryTest {
+
+    private static final Set<String> ALL = Set.of("n1", "n2", "n3");
+
+    private final Scenario cluster = new Scenario();
+    private final Inbox inbox = cluster.inbox;
+
+    @BeforeEach
+    void warmUp() {
+        cluster.run(10);
+    }
+
+    private void raise(int count) {
+        for (int i = 0; i < count; i++) {
+            cluster.problems.add(warning(ProblemCode.JOB_FAILED, "p" + cluster.problems.size()));
+        }
+        cluster.run(2);
+    }
+
+    private void clearAll() {
+        cluster.problems.clear();
+        cluster.run(8);
+    }
+
+    private List<String> failuresOn(ScenarioNode node) {
+        return node.alerts().problems().stream().map(Problem::message).toList();
+    }
+
+    @Test
+    void firstOnlineNodeWithTheReceiverSendsAlone() {
+        raise(1);
+        cluster.n1.receivers.clear();
+        cluster.run(60);
+        raise(1);
+        cluster.run(1);
+        cluster.n2.become(NodeState.SUSPECT);
+        raise(1);
+        assertEquals(List.of("n1", "n2", "n3"), inbox.senders);
+        assertEquals("warning job-failed p0, warning job-failed p1, warning job-failed p2", inbox.take());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, 15", "n1 n2, 30"})
+    void nextNodeSendsFifteenSecondsLater(String withoutRoute, int seconds) {
+        inbox.unreachableFrom.addAll(List.of(withoutRoute.split(" ")));
+        for (int alert = 0; alert < 2; alert++) {
+            raise(1);
+            cluster.await(seconds - 1, seconds + 1, inbox::hasMessages);
+            assertEquals(List.of("alerts cannot be delivered: no route"), failuresOn(cluster.n1));
+            cluster.run(40);
+            assertEquals("warning job-failed p" + alert, inbox.take());
+            assertEquals(List.of(), failuresOn(cluster.n1));
+        }
+    }
+
+    @Test
+    void pauseAfterAFailureDoublesUpToThirtySecondsAndBeginsAgainAfterASuccess() {
+        cluster.n2.receivers.clear();
+        cluster.n3.receivers.clear();
+        for (int outage = 0; outage < 2; outage++) {
+            inbox.unreachableFrom.addAll(ALL);
+            raise(1);
+            for (int pause : new int[] {1, 2, 4, 8, 16, 30}) {
+                inbox.senders.clear();
+                cluster.await(pause, pause + 1, () -> !inbox.senders.isEmpty());
+            }
+            inbox.unreachableFrom.clear();
+            cluster.await(30, 31, inbox::hasMessages);
+            assertEquals("warning job-failed p" + outage, inbox.take());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"780, 'warning job-failed p0, ended p0, warning job-failed p0'", "920, 2 open after a gap"})
+    void failingReceiverDelaysNoOtherAndKeepsItsBacklogForFifteenMinutes(int outage, String beginning) {
+        var other = new Inbox("chat", Severity.WARNING);
+        cluster.n2.receivers.add(other.on("n2"));
+        cluster.run(3);
+        inbox.unreachableFrom.addAll(ALL);
+        raise(1);
+        clearAll();
+        raise(1);
+        cluster.run(outage);
+        assertEquals(
+                "warning job-failed p0, ended p0, warning job-failed p0, warning receiver-failed receiver ops",
+                other.take());
+
+        inbox.unreachableFrom.clear();
+        cluster.run(60);
+        assertTrue(inbox.toString().startsWith(beginning), inbox::toString);
+        assertEquals("ended receiver ops", other.take());
+    }
+
+    @Test
+    void receiverThatHangsIsAProblemAfterAMinuteAndGetsNoSecondRequest() {
+        inbox.hangs = true;
+        raise(2);
+        assertTrue(cluster.n1.alerts().evaluateBeforeLeaving());
+        cluster.await(59, 61, () -> !failuresOn(cluster.n1).isEmpty());
+        assertEquals(List.of("n1", "n2", "n3"), inbox.senders);
+        assertFalse(cluster.n1.alerts().evaluateBeforeLeaving());
+    }
+
+    @Test
+    void rejectedRecipientIsAProblemUntilAMessageReachesAll() {
+        inbox.rejection = Optional.of("no such user");
+        raise(1);
+        cluster.run(60);
+        assertEquals(List.of("n1"), inbox.senders);
+        assertEquals(List.of("alerts cannot be delivered: no such user"), failuresOn(cluster.n1));
+
+        inbox.rejection = Optional.empty();
+        raise(1);
+        assertEquals(List.of(), failuresOn(cluster.n1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 5", "6, 1"})
+    void moreThanFiveChangesAreOneSummary(int changes, int messages) {
+        raise(changes);
+        assertEquals(messages, inbox.notices.size());
+    }
+
+    @Test
+    void tenQuickMessagesAreFollowedByFiveAMinuteEvenAfterAQuietTime() {
+        cluster.run(600);
+        raise(5);
+        raise(5);
+        assertEquals(10, inbox.notices.size());
+        inbox.take();
+        for (int alert = 0; alert < 60; alert++) {
+            raise(1);
+        }
+        assertEquals(10, inbox.notices.size(), inbox::toString);
+        assertEquals(Set.of("n1"), Set.copyOf(inbox.senders));
+    }
+
+    @Test
+    void receiverOfCriticalAlertsGetsNoWarningsNotEvenInASummary() {
+        var night = new Inbox("night", Severity.CRITICAL);
+        cluster.n2.receivers.add(night.on("n2"));
+        cluster.run(3);
+        cluster.problems.add(new Problem(ProblemCode.JOB_FAILED, Severity.CRITICAL, "worst", "", ""));
+        raise(8);
+        cluster.run(2);
+        cluster.epoch++;
+        cluster.run(3);
+        clearAll();
+        assertEquals("critical job-failed worst, 1 open after a gap, ended worst", night.take());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, ''", "2, 2 open after a gap"})
+    void newReceiverGetsOnlyWhatIsOpen(int open, String expected) {
+        raise(1);
+        clearAll();
+        raise(open);
+        var added = new Inbox("added", Severity.WARNING);
+        cluster.n2.receivers.add(added.on("n2"));
+        cluster.run(30);
+        assertEquals(expected, added.take());
+    }
+
+    @Test
+    void restoreIsOneSummaryEvenIfNothingIsOpen() {
+        cluster.epoch++;
+        cluster.run(60);
+        assertEquals("0 open after a gap", inbox.take());
+    }
+
+    @Test
+    void restartOfAllNodesRepeatsNothing() {
+        raise(1);
+        cluster.nodes.forEach(ScenarioNode::start);
+        cluster.run(60);
+        clearAll();
+        assertEquals("warning job-failed p0, ended p0", inbox.take());
+    }
+
+    @Test
+    void recordsAreDeletedWhenNoReceiverNeedsThem() {
+        raise(3);
+        clearAll();
+        raise(1);
+        assertEquals(1, cluster.keys("awa/alerts/log/").size());
+
+        cluster.n1.receivers.clear();
+        cluster.n2.receivers.clear();
+        cluster.n3.kill();
+        cluster.run(300);
+        cluster.n3.delete();
+        cluster.await(900, 905, () -> cluster.keys("awa/alerts/receivers/").isEmpty());
+    }
+
+    @Test
+    void numbersContinueIfAnOperatorDeletesTheHead() {
+        raise(2);
+        cluster.write(new KvWrite.Unset("awa/alerts/head"));
+        raise(1);
+        assertEquals(3, inbox.last().number());
+        assertEquals(3, inbox.notices.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void fullStoreIsReportedWhicheverNodeIsTheLeader(int leader) {
+        cluster.preferredLeader = cluster.nodes.get(leader);
+        cluster.isStoreFull = true;
+        raise(1);
+        cluster.run(60);
+        assertEquals("warning alerts-not-recorded alerts", inbox.take());
+    }
+}

@@ -1,0 +1,97 @@
+package io.arewealive.core.scenario;
+
+import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.show.Words;
+import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** A receiver of alerts in a {@link Scenario}. */
+public final class Inbox {
+
+    final List<Notice> notices = new ArrayList<>();
+
+    /** The node of each attempt, also of those that have failed. */
+    final List<String> senders = new ArrayList<>();
+
+    final Set<String> unreachableFrom = new HashSet<>();
+    boolean hangs;
+    Optional<String> rejection = Optional.empty();
+
+    private final String name;
+    private final Severity minimum;
+
+    Inbox(String name, Severity minimum) {
+        this.name = name;
+        this.minimum = minimum;
+    }
+
+    Receiver on(String node) {
+        return new Receiver() {
+            @Override
+            public String name() {
+                return name;
+            }
+
+            @Override
+            public Severity minimum() {
+                return minimum;
+            }
+
+            @Override
+            public void send(Notice notice, Consumer<Receiver.Result> then) {
+                senders.add(node);
+                if (unreachableFrom.contains(node)) {
+                    then.accept(new Receiver.Result(false, Optional.of("no route")));
+                } else if (!hangs) {
+                    notices.add(notice);
+                    then.accept(new Receiver.Result(true, rejection));
+                }
+            }
+        };
+    }
+
+    boolean hasMessages() {
+        return !notices.isEmpty();
+    }
+
+    Alert last() {
+        return ((Notice.Transition) notices.get(notices.size() - 1)).alert();
+    }
+
+    /** Returns the messages since the last call, such as {@code critical service-down service web, ended service web}. */
+    public String take() {
+        String all = toString();
+        notices.clear();
+        return all;
+    }
+
+    @Override
+    public String toString() {
+        return notices.stream().map(Inbox::describe).collect(Collectors.joining(", "));
+    }
+
+    private static String describe(Notice notice) {
+        if (notice instanceof Notice.Summary summary) {
+            return summary.open().size() + " open after "
+                    + (summary.isComplete() ? summary.transitions().size() + " changes" : "a gap");
+        }
+        Alert alert = ((Notice.Transition) notice).alert();
+        Problem problem = alert.report().problem();
+        return alert.end()
+                .map(end -> Words.of(end.reason()) + " " + problem.subject())
+                .orElse(describe(problem));
+    }
+
+    static String describe(Problem problem) {
+        return problem.severity().word() + " " + problem.code().word() + " " + problem.subject();
+    }
+}

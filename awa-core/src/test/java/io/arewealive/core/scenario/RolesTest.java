@@ -1,0 +1,253 @@
+package io.arewealive.core.scenario;
+
+import static io.arewealive.core.scenario.Daemon.UP;
+import static io.arewealive.core.scenario.Daemon.WRONG;
+import static io.arewealive.core.scenario.Operator.assertRejected;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.arewealive.core.fleet.action.ActionOptions;
+import io.arewealive.core.fleet.action.ActionOrder;
+import io.arewealive.core.fleet.action.ActionRequest;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.service.Level;
+import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.status.Section;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A group of services never gets a second master. */
+@Tag("H17")
+class RolesTest {
+
+    private final Scenario cluster = new Scenario();
+    private final Operator operator = new Operator(cluster);
+    private final Daemon a =
+            new Daemon(cluster, "a", cluster.n1.host).withRole("master", "shop").on(cluster.n1);
+    private final Daemon b =
+            new Daemon(cluster, "b", cluster.n2.host).withRole("slave", "shop").on(cluster.n2);
+    private final Daemon c =
+            new Daemon(cluster, "c", cluster.n3.host).withRole("slave", "shop").on(cluster.n3);
+
+    @BeforeEach
+    void probeAll() {
+        cluster.run(5);
+    }
+
+    private List<String> masters() {
+        return cluster.status().sections().of(Section.SERVICES).stream()
+                .filter(each -> each.role().equals("master"))
+                .map(ServiceStatus::name)
+                .toList();
+    }
+
+    private void queue(ActionType type, String name) {
+        operator.actions().add(List.of(new ActionRequest(new ActionOrder(Level.SERVICES, type, name), false)));
+    }
+
+    @Test
+    void switchDemotesTheMasterOfItsOwnGroupFirst() {
+        new Daemon(cluster, "0", "far.test").withRole("master", "other").on(cluster.n1);
+        cluster.run(5);
+        assertRejected("0, a are masters", () -> operator.switchTo("all"));
+        operator.switchTo("c");
+
+        assertEquals("n1 demote a, n3 promote c", cluster.takeCommands());
+        assertEquals(List.of("0", "c"), masters());
+        assertEquals(List.of(), cluster.alarms());
+    }
+
+    @Test
+    void switchChoosesOnlyAReplicaThatIsKnownToServe() {
+        b.state = WRONG;
+        cluster.run(15);
+        assertRejected("running slave", () -> operator.switchTo("b"));
+        cluster.n3.kill();
+        assertRejected("running slave", () -> operator.switchTo("shop"));
+        cluster.n3.start();
+        operator.switchTo("shop");
+        assertEquals(List.of("c"), masters());
+    }
+
+    @Test
+    void rollingRestartTakesTheMasterLastAndKeepsItDemoted() {
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertEquals(
+                "n2 stop b, n2 start b, n3 stop c, n3 start c, n1 demote a, n2 promote b, n1 stop a, n1 start a, n1 demote a",
+                cluster.takeCommands());
+        assertEquals("slave", a.environment.get("AWA_ROLE"));
+    }
+
+    @Test
+    void rollingRestartPromotesNoReplicaOfAnotherGroup() {
+        new Daemon(cluster, "0", "far.test").withRole("slave", "other").on(cluster.n1);
+        cluster.run(5);
+        operator.services().rollingRestart(operator.select("all"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertEquals(List.of("b"), masters());
+    }
+
+    @Test
+    void rollingRestartEndsAtTheFirstFailure() {
+        b.failingCommands.add("start");
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(30);
+        assertEquals("n2 stop b, n2 start b", cluster.takeCommands());
+        assertRejected("another change of the master is open", () -> operator.switchTo("c"));
+        assertRejected(
+                "another change of the master is open",
+                () -> operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT));
+
+        operator.actions().cancel(1);
+        assertEquals("", operator.queue());
+    }
+
+    @Test
+    void masterKeepsItsRoleIfItsSuccessorFailsBeforeTheSwitch() {
+        c.started = WRONG;
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(5);
+        b.state = WRONG;
+        cluster.run(20);
+        c.state = UP;
+        cluster.await(15, 18, () -> operator.queue().startsWith("3 demote a failed"));
+        assertFalse(cluster.takeCommands().contains("demote"));
+    }
+
+    @Test
+    void stoppedMasterStillForbidsAPromotion() {
+        operator.act(ActionType.STOP, "a");
+        assertRejected("a is the master", () -> operator.act(ActionType.PROMOTE, "b"));
+        queue(ActionType.PROMOTE, "b");
+        cluster.run(5);
+        assertEquals("2 promote b failed", operator.queue());
+        assertEquals("n1 stop a", cluster.takeCommands());
+    }
+
+    @Test
+    void onlyOneOfTwoSimultaneousPromotionsRuns() {
+        queue(ActionType.DEMOTE, "a");
+        queue(ActionType.PROMOTE, "b");
+        queue(ActionType.PROMOTE, "c");
+        cluster.run(10);
+        assertEquals("n1 demote a, n2 promote b", cluster.takeCommands());
+        assertEquals("3 promote c failed", operator.queue());
+    }
+
+    @Test
+    void serviceThatDoesNotServeIsNotPromoted() {
+        operator.act(ActionType.DEMOTE, "a");
+        assertRejected("there is no master", () -> operator.switchTo("b"));
+        b.state = WRONG;
+        operator.act(ActionType.PROMOTE, "b");
+        assertEquals("n1 demote a", cluster.takeCommands());
+        assertEquals(List.of(), masters());
+    }
+
+    @Test
+    void failedPromotionForbidsAnotherUntilItIsCancelled() {
+        b.failingCommands.add("promote");
+        operator.switchTo("b");
+        assertRejected("b may be the master", () -> operator.act(ActionType.PROMOTE, "c"));
+        operator.actions().retry(2);
+        assertRejected("b may be the master", () -> operator.act(ActionType.PROMOTE, "c"));
+
+        operator.actions().cancel(2);
+        operator.act(ActionType.PROMOTE, "c");
+        assertEquals(List.of("c"), masters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, b", "false, a"})
+    void operatorDecidesAboutTheRoleOfALostMaster(boolean forgets, String master) {
+        cluster.n1.kill();
+        operator.switchTo("b");
+        assertEquals("1 demote a failed, 2 promote b waiting", operator.queue());
+
+        assertEquals(
+                1, (forgets ? operator.actions().forget(1) : operator.actions().cancel(1)).id());
+        cluster.run(5);
+        assertEquals(List.of(master), masters());
+        assertEquals("", operator.queue());
+    }
+
+    @Test
+    void forgettingAWaitingDemotionOrAnotherActionChangesNoRole() {
+        queue(ActionType.DEMOTE, "a");
+        operator.actions().forget(1);
+        a.failingCommands.add("stop");
+        operator.act(ActionType.STOP, "a");
+        operator.actions().forget(2);
+        assertEquals(List.of("a"), masters());
+    }
+
+    @Test
+    void startOfAFormerMasterFailsUntilItIsDemotedAgain() {
+        operator.switchTo("b");
+        operator.act(ActionType.STOP, "a");
+        a.failingCommands.add("demote");
+        operator.act(ActionType.START, "a");
+        assertEquals("4 start a failed", operator.queue());
+        cluster.takeCommands();
+
+        a.failingCommands.clear();
+        operator.act(ActionType.START, "a");
+        assertEquals("n1 demote a", cluster.takeCommands());
+        assertEquals("", operator.queue());
+    }
+
+    @Test
+    void serviceWithTheRoleOfItsSettingsIsRestartedWithoutADemotion() {
+        operator.switchTo("b");
+        operator.switchTo("a");
+        cluster.takeCommands();
+        operator.act(ActionType.RESTART, "a");
+        operator.act(ActionType.RESTART, "b");
+        assertEquals("n1 stop a, n1 start a, n2 stop b, n2 start b", cluster.takeCommands());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void masterOutlastsItsNodeUntilItIsDeleted(String master) {
+        if (master.equals("b")) {
+            operator.switchTo("b");
+        }
+        assertRejected("no service", () -> operator.services().delete(master));
+        (master.equals("a") ? cluster.n1 : cluster.n2).delete();
+        cluster.run(10);
+        assertRejected(master + " is the master", () -> operator.act(ActionType.PROMOTE, "c"));
+
+        operator.services().delete(master);
+        operator.act(ActionType.PROMOTE, "c");
+        assertEquals(List.of("c"), masters());
+        assertEquals(0, cluster.registry().desiredRevision("service/" + master));
+    }
+
+    @Test
+    void demotionOutlastsTheReplacementOfItsNode() {
+        operator.switchTo("b");
+        cluster.n1.delete();
+        cluster.run(10);
+        a.on(cluster.n3);
+        cluster.run(10);
+        assertEquals("slave", a.shown().role());
+    }
+
+    @Test
+    void secondMasterInTheSettingsIsCriticalUntilTheFirstIsGone() {
+        new Daemon(cluster, "d", "far.test").withRole("master", "shop").on(cluster.n2);
+        cluster.run(15);
+        assertEquals("critical several-masters services", cluster.inbox.take());
+        assertRejected("a, d are masters", () -> operator.switchTo("b"));
+
+        cluster.n1.delete();
+        cluster.run(10);
+        assertEquals(List.of("d"), masters());
+    }
+}
