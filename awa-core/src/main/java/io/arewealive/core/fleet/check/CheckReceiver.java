@@ -225,6 +225,11 @@ final class CheckReceiver {
             result.complete(sameResult(batch, CheckState.FAILED, "refused: the run expired at " + batch.expires()));
             return;
         }
+        if (!batch.isFor(node.get())) { // its signature is valid for the nodes that it names
+            refused.incrementAndGet();
+            result.complete(sameResult(batch, CheckState.FAILED, "refused: the run is for other nodes"));
+            return;
+        }
         try {
             List<CheckDefinition> definitions = CheckDefinition.readFor(node.get(), batch.checks());
             if (definitions.isEmpty()) {
