@@ -41,6 +41,10 @@ public final class WebhookServer implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/hooks/secret";
     }
 
+    public void answerWith(int code) {
+        status = code;
+    }
+
     public void setFailing(boolean fails) {
         status = fails ? 503 : ACCEPTED;
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A simulated machine in a temporary directory. Tests set its options, system properties, environment variables and files one by one. */
-final class ConfigFixture {
+public final class ConfigFixture {
 
     private final Path home;
     private final Map<String, String> options = new HashMap<>();
@@ -27,7 +27,7 @@ final class ConfigFixture {
     private boolean standalone = true;
     private String machine = "build-7.example.com";
 
-    ConfigFixture(Path directory) {
+    public ConfigFixture(Path directory) {
         try {
             home = Files.createDirectories(directory.resolve("work"));
             Files.createDirectories(directory.resolve("etc"));
@@ -56,7 +56,7 @@ final class ConfigFixture {
         return this;
     }
 
-    ConfigFixture file(String name, String... lines) {
+    public ConfigFixture file(String name, String... lines) {
         return write(home.resolve(name), lines);
     }
 
@@ -91,7 +91,7 @@ final class ConfigFixture {
         return home.resolveSibling("etc");
     }
 
-    AwaConfig load() {
+    public AwaConfig load() {
         return ConfigLoader.load(new FixedPlan(), sources());
     }
 

@@ -13,6 +13,7 @@ import io.arewealive.core.settings.DriverSettings;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.Takeover;
 import io.arewealive.testkit.Ports;
+import io.arewealive.testkit.RefusingSmtp;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.file.Path;

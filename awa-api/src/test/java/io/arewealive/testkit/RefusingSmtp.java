@@ -1,4 +1,4 @@
-package io.arewealive.standalone.mail;
+package io.arewealive.testkit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -11,30 +11,43 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
-/** A mail server that accepts one recipient and rejects all others, which GreenMail cannot do. */
-final class RefusingSmtp implements AutoCloseable {
+/** A mail server that rejects all recipients except the given ones, which GreenMail cannot do. */
+public final class RefusingSmtp implements AutoCloseable {
 
     private final ServerSocket listener;
-    private final String accepted;
+    private final Map<String, String> replies = new ConcurrentHashMap<>();
+    private final List<String> texts = new CopyOnWriteArrayList<>();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
 
-    RefusingSmtp(String accepted) throws IOException {
-        this.accepted = accepted;
+    public RefusingSmtp(String accepted) throws IOException {
+        setReply(accepted, "250 ok");
         this.listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         var thread = new Thread(this::serve, "refusing-smtp");
         thread.setDaemon(true);
         thread.start();
     }
 
-    String url() {
+    public String url() {
         return "smtp://127.0.0.1:" + listener.getLocalPort();
     }
 
     /** The recipients of each accepted mail. */
-    List<String> delivered() {
+    public List<String> delivered() {
         return delivered;
+    }
+
+    public void setReply(String recipient, String reply) {
+        replies.put(recipient, reply);
+    }
+
+    /** The headers and the body of each accepted mail. */
+    public List<String> texts() {
+        return texts;
     }
 
     private void serve() {
@@ -54,14 +67,13 @@ final class RefusingSmtp implements AutoCloseable {
         reply(out, "220 ready");
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             if (line.startsWith("RCPT")) {
-                boolean isAccepted = line.contains(accepted);
-                recipients.append(isAccepted ? accepted : "");
-                reply(out, isAccepted ? "250 ok" : "550 5.1.1 no such mailbox here");
+                String recipient = line.replaceAll(".*<|>.*", "");
+                String answer = replies.getOrDefault(recipient, "550 5.1.1 no such mailbox here");
+                recipients.append(answer.startsWith("250") ? recipient : "");
+                reply(out, answer);
             } else if (line.equals("DATA")) {
                 reply(out, "354 continue");
-                while (!".".equals(line)) {
-                    line = in.readLine();
-                }
+                texts.add(in.lines().takeWhile(each -> !each.equals(".")).collect(Collectors.joining("\r\n")));
                 delivered.add(recipients.toString());
                 reply(out, "250 taken");
             } else if (line.equals("QUIT")) {
