@@ -113,7 +113,7 @@ class AwaEndpoint {
     }
 
     /** Only 503 tells a client that it can safely repeat the request. */
-    private static int statusOfFailure(Outcome outcome) {
+    static int statusOfFailure(Outcome outcome) {
         if (outcome instanceof Outcome.NoQuorum || outcome instanceof Outcome.NoLeader) {
             return WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
         }

@@ -93,6 +93,18 @@ class AutoConfigurationIT {
     }
 
     @Test
+    void propertyOverridesTheNameOfTheApplication() {
+        var context =
+                applications.start(List.of(), "awa.first=true", "spring.application.name=shop", "awa.cluster=orders");
+        assertEquals("orders", setting(context, "awa.cluster"));
+    }
+
+    @Test
+    void misspelledSwitchStopsTheStartInsteadOfTheJobs() {
+        assertThrows(RuntimeException.class, () -> applications.start(List.of(), "awa.first=true", "awa.enabled=ture"));
+    }
+
+    @Test
     void usesNodeOfApplication() {
         var context = applications.start(List.of(OwnNode.class), "management.health.awa.enabled=false");
 
@@ -107,11 +119,16 @@ class AutoConfigurationIT {
         "awa.first=false, true, none",
         "awa.enabled=true, true, none",
         "awa.first=true, false, none",
+        "awa.join=127.0.0.1:PORT, false, none",
+        "awa.first=OFF, true, none",
+        "awa.discovery=Database, true, none",
         "awa.first=true awa.tie-breaker=datasource, false, none",
         "awa.first=true awa.store=datasource, false, datasource"
     })
     void usesDataSourceOnlyForWhatIsConfigured(String properties, boolean discovers, String store) {
-        var context = applications.start(List.of(Database.class), properties.split(" "));
+        var context = applications.start(
+                List.of(Database.class),
+                properties.replace("PORT", Integer.toString(Ports.free())).split(" "));
 
         assertEquals(discovers, setting(context, "awa.discovery").equals("database"));
         assertEquals(store, setting(context, "awa.store"));

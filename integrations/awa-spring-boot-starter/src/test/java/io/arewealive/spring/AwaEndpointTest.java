@@ -4,12 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
 import io.arewealive.failover.Schedule;
 import io.arewealive.test.InMemoryAwa;
+import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /** {@code HostApplicationIT} tests exposure and access with a web server. */
 class AwaEndpointTest {
@@ -56,5 +64,32 @@ class AwaEndpointTest {
         assertEquals(404, endpoint.change("jobs", "report", "delete").getStatus());
         assertEquals(409, endpoint.change("jobs", "other", "run").getStatus());
         assertEquals(4, endpoint.change("jobs", "no name", "run").getStatus() / 100);
+    }
+
+    @Test
+    void isReadOnlyByDefault() {
+        assertEquals(
+                Access.READ_ONLY,
+                AwaEndpoint.class.getAnnotation(WebEndpoint.class).defaultAccess());
+        assertEquals(
+                List.of("change"),
+                Stream.of(AwaEndpoint.class.getMethods())
+                        .filter(each -> each.isAnnotationPresent(WriteOperation.class))
+                        .map(Method::getName)
+                        .toList());
+    }
+
+    @Test
+    void jobShowsNoRunsOfAnother() {
+        awa.schedule("other", Schedule.every(Duration.ofHours(1)), due -> {});
+        awa.advanceClock(Duration.ofHours(1));
+        assertFalse(endpoint.job("jobs", "report").getBody().toString().contains("other"));
+        assertEquals(404, endpoint.change("locks", "report", "run").getStatus());
+    }
+
+    @Test
+    void onlyARequestThatHadNoEffectMayBeRepeated() {
+        assertEquals(503, AwaEndpoint.statusOfFailure(new Outcome.NoLeader(CommandId.madeAt(0), "")));
+        assertEquals(504, AwaEndpoint.statusOfFailure(new Outcome.Unknown(CommandId.madeAt(0), "")));
     }
 }

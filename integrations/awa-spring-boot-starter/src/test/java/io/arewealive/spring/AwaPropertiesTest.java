@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.AbstractEnvironment;
@@ -76,6 +77,28 @@ class AwaPropertiesTest {
         properties(Map.of("awa.checks.roots[0]", "/a,b", "awa.checks.roots[1]", "${root}", "root", "/c"));
 
         assertEquals(Map.of("awa.checks.roots", "/a\\,b,/c"), read());
+    }
+
+    @Test
+    void portThatIsNoServiceLinkAndElementsBeyondTheTenthAreKept() {
+        variables(Map.of(
+                "AWA_NODE_PORT",
+                "7900",
+                "AWA_JOIN_10",
+                "b.test:1",
+                "AWA_JOIN_2",
+                "a.test:1",
+                "AWA_FIRST",
+                "${unset:}"));
+        assertEquals(Map.of("awa.node.port", "7900", "awa.join", "a.test:1,b.test:1"), read());
+    }
+
+    @ParameterizedTest
+    @CsvSource({", 30, 27", "100s, 100, 90", "10d, 86400, 86400"})
+    void jobsAreInterruptedBeforeTheShutdownPhaseEnds(String setting, long phase, long interrupt) {
+        properties(setting == null ? Map.of() : Map.of("spring.lifecycle.timeout-per-shutdown-phase", setting));
+        assertEquals(phase, ActiveTasks.phaseTimeout(environment).toSeconds());
+        assertEquals(interrupt, ActiveTasks.stopTimeout(environment).toSeconds());
     }
 
     private void variables(Map<String, Object> variables) {
