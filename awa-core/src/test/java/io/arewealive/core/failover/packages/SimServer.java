@@ -25,6 +25,8 @@ import io.arewealive.core.failover.packages.rules.PackageMachine;
 import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.failover.packages.rules.PackageRules;
 import io.arewealive.core.failover.packages.rules.PackagesSnapshot;
+import io.arewealive.core.failover.packages.rules.ResourceState;
+import io.arewealive.core.failover.packages.rules.StatusPhase;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
@@ -252,8 +254,15 @@ class SimServer implements LocalNode {
             });
         } else if (request instanceof PackageDecision.FindStray search) {
             return host.call(Word.STATUS, search.timeout(), works -> {
-                CallResult found = host.seesProgram() ? CallResult.impaired("it runs") : CallResult.OK;
-                machine.returned(search.number(), works ? found : CallResult.failed("unknown"));
+                ResourceState state = new ResourceState.Failed("unknown");
+                if (works) {
+                    state = host.seesProgram()
+                            ? new ResourceState.Running("it runs")
+                            : new ResourceState.Stopped("it is stopped");
+                } else if (host.behaviors.get(Word.STATUS) == SimHost.Behavior.UNUSABLE) {
+                    state = new ResourceState.NotInstalled("status cannot be run");
+                }
+                machine.returned(search.number(), StatusPhase.SEARCH.resultOf(state));
             });
         } else if (request instanceof PackageDecision.Check) {
             return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.seesProgram()));

@@ -9,6 +9,7 @@ import io.arewealive.status.ProblemCode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,21 @@ class StandbyTest {
 
         assertEquals(Set.of(), alarmsWithin(28));
         assertTrue(standby.programRuns);
+    }
+
+    @Test
+    void standbyThatLosesItsProgramIsNoCandidateUntilThatIsBack() {
+        List<SimHost> standbys = cluster.hosts.subList(1, 3);
+        standbys.forEach(host -> host.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.UNUSABLE));
+        assertEquals(Set.of(ProblemCode.PACKAGE_UNUSABLE), alarmsWithin(40));
+
+        holder.isInMaintenance = true;
+        cluster.run(30);
+        assertEquals(OptionalLong.empty(), holder.stoppedNanos);
+
+        standby.behaviors.clear();
+        cluster.run(40);
+        assertEquals(List.of(standby), cluster.running());
     }
 
     @Test

@@ -20,7 +20,7 @@ public record CallResult(Kind kind, String message) {
         /** The status command of a probe has said neither that the package runs nor that it is stopped. */
         INCONCLUSIVE,
         FAILED,
-        /** A probe has found the package stopped, but this host cannot run it. */
+        /** This host cannot run the package. If a probe says so, it has also found the package stopped. */
         UNFIT,
         /** The stop supervisor has ended the run, because its permission came too late. That is no failure of the package. */
         SUPERSEDED

@@ -126,7 +126,7 @@ final class ProbeRules {
         }
     }
 
-    /** An update may start the program on a standby. Nothing waits for this search, and only a probe acts on its result. */
+    /** An update may start the program on a standby, or remove it. Nothing waits for this search, and only a probe acts on its result. */
     private boolean maySearch(PackageStep step) {
         return step.placement().runs(step.view().name())
                 && !step.local().isClosing()
@@ -148,14 +148,14 @@ final class ProbeRules {
             probeCall = 0;
             probed(step, result);
         } else if (number == searchCall && result.kind() != CallResult.Kind.FAILED && maySearch(step)) {
-            searched(step, !result.isOk());
+            searched(step, result);
         }
     }
 
-    private void searched(PackageStep step, boolean runs) {
-        if (!runs) {
+    private void searched(PackageStep step, CallResult result) {
+        if (result.isOk()) {
             scope.foundStopped(step);
-        } else if (scope.isLocal()) {
+        } else if (result.kind() == CallResult.Kind.UNFIT || scope.isLocal()) {
             repeat();
         } else {
             scope.foundRunning(step);

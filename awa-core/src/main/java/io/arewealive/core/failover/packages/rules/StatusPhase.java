@@ -5,6 +5,7 @@ import static io.arewealive.core.failover.packages.rules.CallResult.Kind.IMPAIRE
 import static io.arewealive.core.failover.packages.rules.CallResult.Kind.INCONCLUSIVE;
 import static io.arewealive.core.failover.packages.rules.CallResult.Kind.OK;
 import static io.arewealive.core.failover.packages.rules.CallResult.Kind.SUPERSEDED;
+import static io.arewealive.core.failover.packages.rules.CallResult.Kind.UNFIT;
 
 import io.arewealive.core.failover.packages.rules.CallResult.Kind;
 import java.util.List;
@@ -30,7 +31,7 @@ public enum StatusPhase {
             ResourceState.Failed.class, List.of(INCONCLUSIVE, FAILED, OK, FAILED),
             ResourceState.TimedOut.class, List.of(FAILED, FAILED, OK, FAILED),
             ResourceState.Unknown.class, List.of(IMPAIRED, FAILED, OK, IMPAIRED),
-            ResourceState.NotInstalled.class, List.of(IMPAIRED, FAILED, OK, FAILED));
+            ResourceState.NotInstalled.class, List.of(IMPAIRED, UNFIT, OK, FAILED));
 
     @SuppressWarnings("EnumOrdinal") // the index of the column
     public CallResult resultOf(ResourceState state) {

@@ -27,7 +27,7 @@ class StatusPhaseTest {
         String expected = """
                 Degraded      FAILED        FAILED    OK          IMPAIRED
                 Failed        INCONCLUSIVE  FAILED    OK          FAILED
-                NotInstalled  IMPAIRED      FAILED    OK          FAILED
+                NotInstalled  IMPAIRED      UNFIT     OK          FAILED
                 Running       FAILED        IMPAIRED  OK          OK
                 Stopped       OK            OK        SUPERSEDED  FAILED
                 TimedOut      FAILED        FAILED    OK          FAILED
