@@ -202,12 +202,13 @@ public final class ScheduledChecks implements DefinitionSource {
                 List.of());
     }
 
-    /** A check has one state for all failures. */
+    /** A check has one state for all failures. The warning of a Nagios plugin is none, so its acknowledgement mutes no later failure. */
     private static Observation asCheck(Observation found) {
         if (found.isHealthy()) {
             return Observation.HEALTHY;
         }
-        StateCode code = found.code() == StateCode.UNKNOWN ? StateCode.UNKNOWN : StateCode.WRONG_ANSWER;
+        boolean isWarning = found.code() == StateCode.DEGRADED && found.serves();
+        StateCode code = isWarning || found.code() == StateCode.UNKNOWN ? found.code() : StateCode.WRONG_ANSWER;
         return found.with(code, Optional.of(found.text()));
     }
 }

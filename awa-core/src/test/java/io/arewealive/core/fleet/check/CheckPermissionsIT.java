@@ -196,6 +196,21 @@ class CheckPermissionsIT {
         assertEquals(runs, Files.exists(file));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "echo DISK WARNING; exit 1, DEGRADED",
+        "echo DISK CRITICAL; exit 2, WRONG_ANSWER",
+        "exit 1, WRONG_ANSWER"
+    })
+    void onlyTheWarningOfAPluginIsAStateOfItsOwn(String command, StateCode code) throws Exception {
+        start(ExecMode.SHELL);
+        schedule(commandCheck(command, ""), Map.of());
+        assertEquals(
+                code,
+                ProbeCalls.run(scheduled().get(0).probe(), cluster.now(), Duration.ofMinutes(1))
+                        .code());
+    }
+
     private void schedule(String checks, Map<String, CheckSeal> seals) {
         try (var reader = Json.createReader(new StringReader(checks))) {
             new CheckOperations(new Operator(cluster).context(node.service))
