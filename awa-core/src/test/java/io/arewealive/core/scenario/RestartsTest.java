@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Observation;
@@ -299,8 +300,26 @@ class RestartsTest {
         cluster.await(2, 15, web::isUp);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failedRestartOfAnOperatorForbidsNoRepairUnlessAnotherActionWaits(boolean isFollowed) {
+        monitorEverywhere();
+        web.failingCommands.add("start");
+        operator.services().act(ActionType.RESTART, operator.select("web"), ActionOptions.DEFAULT);
+        if (isFollowed) {
+            operator.act(ActionType.STOP, "web");
+        }
+        cluster.run(30);
+        web.failingCommands.clear();
+        web.state = UP;
+        cluster.run(60);
+        web.state = WRONG;
+        cluster.run(20);
+        assertEquals(!isFollowed, web.isUp());
+    }
+
     @Test
-    void failedActionOfAnOperatorForbidsTheRestart() {
+    void failedStopOfAnOperatorForbidsTheRestart() {
         monitorEverywhere();
         web.failingCommands.add("stop");
         operator.act(ActionType.STOP, "web");

@@ -94,6 +94,33 @@ class RolesTest {
     }
 
     @Test
+    void rollingRestartLeavesOutWhatWasStoppedOnRequest() {
+        operator.act(ActionType.STOP, "b");
+
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertFalse(b.isUp());
+        assertEquals(List.of("c"), masters());
+
+        operator.services().rollingRestart(operator.select("b"), ActionOptions.DEFAULT);
+        cluster.await(1, 5, b::isUp);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, c", "false, false, c", "true, true, b", "false, true, b"})
+    void replicaInMaintenanceIsTheLastChoiceForAMaster(boolean isRolling, boolean areBoth, String master) {
+        operator.maintain(b, 600);
+        cluster.n3.setMaintenance(areBoth);
+        if (isRolling) {
+            operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        } else {
+            operator.switchTo("shop");
+        }
+        cluster.run(20);
+        assertEquals(List.of(master), masters());
+    }
+
+    @Test
     void rollingRestartEndsAtTheFirstFailure() {
         b.failingCommands.add("start");
         operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);

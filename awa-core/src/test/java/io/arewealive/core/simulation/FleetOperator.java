@@ -120,7 +120,7 @@ final class FleetOperator {
     private boolean resolveOne(NodeProcess process, RegistrySnapshot records) {
         for (StoredRecord<Action> stored : records.actions().values()) {
             Action action = stored.record().orElseThrow();
-            if (action.isStuck()) {
+            if (action.isStuck() && !hasFailedToStart(action)) {
                 ActionType type = action.order().type();
                 boolean mayHaveEffect = type.role().isPresent()
                         && (action.is(ActionState.UNKNOWN)
@@ -141,6 +141,11 @@ final class FleetOperator {
             }
         }
         return false;
+    }
+
+    /** The operator overlooks such an action. It must prevent no repair. */
+    private static boolean hasFailedToStart(Action action) {
+        return action.is(ActionState.FAILED) && action.order().type().expectsRunning();
     }
 
     private static KvWrite cancel(long id, RegistrySnapshot records) {
@@ -164,6 +169,7 @@ final class FleetOperator {
                 .forEach((id, stored) -> stored.record()
                         .filter(action -> action.order().name().equals(daemon.name)
                                 && !action.is(ActionState.RUNNING)
+                                && !hasFailedToStart(action)
                                 && !action.options().isRepair())
                         .ifPresent(any ->
                                 writes.add(ActionRecords.ACTIONS.deleteAt(stored.revision(), ActionRecords.name(id)))));

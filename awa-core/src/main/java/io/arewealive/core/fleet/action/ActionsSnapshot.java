@@ -117,14 +117,16 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns an action beside which a service must not be repaired: its own, unless that only waits for a condition or was refused; a change of roles in its group;
-     * or a requested one that is running in its cluster.
+     * Returns an action beside which a service must not be repaired: its own, unless that only waits for a condition, was refused, or has failed
+     * to start it; a change of roles in its group; or a requested one that is running in its cluster.
      */
     public Optional<Action> openOnGroup(String key) {
         MasterRules rules = masterRules();
         return actions.values().stream()
                 .filter(action -> !action.is(ActionState.WAITING)
                         || action.when().stream().allMatch(this::isFulfilled))
+                .filter(action ->
+                        !action.is(ActionState.FAILED) || !action.order().type().expectsRunning())
                 .filter(action ->
                         !action.wasRefused() || action.order().type().role().isPresent())
                 .filter(action -> action.order().key().equals(key)

@@ -7,6 +7,7 @@ import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Determines the sequence of actions that a command requires.
@@ -77,9 +79,13 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
 
     /**
      * Restarts the slaves one after the other. Then the first slave that can be promoted takes over the role of the master, which restarts
-     * last.
+     * last. Services that were stopped on request are left out, unless only such are selected.
      */
-    List<ActionRequest> rollingRestart(List<ServiceStatus> services) {
+    List<ActionRequest> rollingRestart(List<ServiceStatus> selected) {
+        List<ServiceStatus> wanted = selected.stream()
+                .filter(service -> !actions.isStopped().test(Level.SERVICES.key(service.name())))
+                .toList();
+        List<ServiceStatus> services = wanted.isEmpty() ? selected : wanted;
         List<ServiceStatus> slaves = services.stream()
                 .filter(service -> !isMaster(service))
                 .sorted(Comparator.comparing(ServiceStatus::name))
@@ -87,15 +93,25 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         List<ActionRequest> steps = new ArrayList<>();
         slaves.forEach(slave -> restart(slave, steps));
         services.stream().filter(ActionSequences::isMaster).forEach(master -> {
-            slaves.stream()
-                    .filter(slave -> slave.kind().equals(master.kind())
-                            && slave.cluster().equals(master.cluster())
-                            && can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
-                    .findFirst()
+            successorAmong(slaves.stream()
+                            .filter(slave -> slave.kind().equals(master.kind())
+                                    && slave.cluster().equals(master.cluster())))
                     .ifPresent(slave -> addSwitch(master, slave, steps));
             restart(master, steps);
         });
         return steps;
+    }
+
+    /** Returns the first slave that can be promoted; one in maintenance only if there is no other. */
+    Optional<ServiceStatus> successorAmong(Stream<ServiceStatus> slaves) {
+        return slaves.filter(slave -> can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
+                .min(Comparator.comparing(this::isInMaintenance).thenComparing(ServiceStatus::name));
+    }
+
+    private boolean isInMaintenance(ServiceStatus service) {
+        return actions.maintenanceOf(Level.SERVICES.key(service.name())).isPresent()
+                || ServiceHosts.nodesOn(service.host(), actions.nodes()).stream()
+                        .anyMatch(node -> node.maintenance().isPresent());
     }
 
     private static void restart(ServiceStatus service, List<ActionRequest> steps) {

@@ -89,10 +89,9 @@ public record ServiceOperations(OperationContext context) {
             throw new RejectedException(
                     String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
         }
-        ServiceStatus slave = selected.stream()
-                .filter(service -> !ActionSequences.isMaster(service) && sequences.isServing(service))
-                .filter(service -> sequences.can(Level.SERVICES, ActionType.PROMOTE, service.name()))
-                .findFirst()
+        ServiceStatus slave = sequences
+                .successorAmong(selected.stream()
+                        .filter(service -> !ActionSequences.isMaster(service) && sequences.isServing(service)))
                 .orElseThrow(() -> new RejectedException("none of "
                         + selected.stream().map(ServiceStatus::name).collect(Collectors.joining(", "))
                         + " is a running slave that can be promoted; set awa.services."
