@@ -8,6 +8,7 @@ import io.arewealive.core.failover.agents.FenceAgent;
 import io.arewealive.core.failover.agents.FenceChain;
 import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.failover.packages.rules.CallResult;
+import io.arewealive.core.failover.packages.rules.DeviceCheck;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -28,10 +29,7 @@ public final class FenceDevices implements AutoCloseable {
     private static final Duration FILE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Also after a failure, because devices lock an account after frequent wrong passwords. */
-    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
-
-    private record Checked(FenceChain agent, long nanos, Optional<String> failure) {}
+    private record Checked(FenceChain agent, DeviceCheck check) {}
 
     private final Threads threads;
     private final NodeExec exec;
@@ -125,17 +123,23 @@ public final class FenceDevices implements AutoCloseable {
         if (agent.isEmpty()) {
             return Optional.of(file.describeMissing(target));
         }
-        Checked last = checks.get(target);
-        if (last == null
-                || !last.agent().equals(agent.get())
-                || threads.nowNanos() - last.nanos() > CHECK_INTERVAL.toNanos()) {
-            last = new Checked(
-                    agent.get(),
-                    threads.nowNanos(),
-                    agent.get().check(exec, () -> targets().contains(target)));
-            checks.put(target, last);
+        long now = threads.nowNanos();
+        Checked last = checks.getOrDefault(target, new Checked(agent.get(), DeviceCheck.first(now)));
+        DeviceCheck check =
+                last.agent().equals(agent.get()) ? last.check() : last.check().changed(now);
+        if (check.isDue(now)) {
+            Optional<String> failure = agent.get().check(exec, () -> targets().contains(target));
+            check = check.after(failure, rank(), threads.nowNanos());
         }
-        return last.failure();
+        checks.put(target, new Checked(agent.get(), check));
+        return check.problem();
+    }
+
+    private long rank() {
+        NodeSnapshot snapshot = node.snapshot().get();
+        return snapshot.packageHosts().keySet().stream()
+                .filter(other -> other.compareTo(snapshot.status().viewerId()) < 0)
+                .count();
     }
 
     @Override
