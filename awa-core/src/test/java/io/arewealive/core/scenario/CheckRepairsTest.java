@@ -20,6 +20,7 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -242,6 +243,23 @@ class CheckRepairsTest {
         assertRejected("no check mount", () -> operator.checks().endSilence("mount", "n2"));
         operator.checks().endSilence("disk", "n2");
         assertEquals(List.of(ALERT), cluster.alarms());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void scheduleAndSilenceFollowARenamedNode(boolean isAway) {
+        new Daemon(cluster, "web", "far.test").on(cluster.n1, cluster.n3);
+        schedule();
+        operator.checks().silence("disk", "all", Duration.ofHours(1));
+        cluster.n2.become(isAway ? NodeState.OFFLINE : NodeState.ONLINE);
+        cluster.n2.set(Map.of("name", "www"));
+        cluster.run(10);
+        cluster.n2.become(NodeState.ONLINE);
+        cluster.run(10);
+
+        assertEquals(Set.of("check/disk/www"), cluster.registry().scheduledCheckKeys(cluster.status()));
+        assertEquals(
+                Set.of("check/disk/www"), cluster.registry().desiredStates().keySet());
     }
 
     @Test

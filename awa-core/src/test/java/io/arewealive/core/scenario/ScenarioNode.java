@@ -136,7 +136,7 @@ public final class ScenarioNode {
         var status = new ClusterStatus(
                 "shop",
                 scenario.now(),
-                name,
+                row.name(),
                 row.id(),
                 1,
                 ChangeHash.EMPTY,

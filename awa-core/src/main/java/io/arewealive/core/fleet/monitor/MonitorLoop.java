@@ -201,6 +201,14 @@ public final class MonitorLoop {
             return true;
         }
         String key = ServiceRecords.PROBERS.key(id);
+        List<KvWrite> renames = stored.map(Prober::name)
+                .filter(former -> !former.equals(current.name()))
+                .map(former -> RenamedChecks.writes(view.records(), former, current.name()))
+                .orElse(List.of());
+        if (!renames.isEmpty()) {
+            write(key, new Change(renames, List.of()));
+            return false;
+        }
         write(
                 key,
                 new Change(

@@ -6,6 +6,7 @@ import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.rules.FleetView;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceEvents;
 import io.arewealive.core.records.RecordUpdates.Change;
@@ -52,7 +53,7 @@ final class ObsoleteRecords {
             }
         });
         records.desiredStates().forEach((key, stored) -> {
-            if (!known.contains(key) && !outlastsNodes(key, view)) {
+            if (!known.contains(key) && !outlastsNodes(key, view) && !awaitsRename(key, records)) {
                 deletions.put(
                         ServiceRecords.DESIRED_STATES.key(key),
                         new Change(ServiceRecords.DESIRED_STATES.deleteAt(stored.revision(), key)));
@@ -66,6 +67,15 @@ final class ObsoleteRecords {
             }
         });
         return deletions;
+    }
+
+    /** A renamed node keeps its former name in its record until it has made the writes of {@link RenamedChecks}. */
+    private static boolean awaitsRename(String key, RegistrySnapshot records) {
+        return LocalCheck.isLocalCheck(key)
+                && records.allProbers().stream()
+                        .anyMatch(prober ->
+                                prober.name().equals(LocalCheck.of(key).node())
+                                        && prober.services().contains(key));
     }
 
     /** A service that returns with a new server would otherwise have the role in its settings again, or be restarted against a request. */

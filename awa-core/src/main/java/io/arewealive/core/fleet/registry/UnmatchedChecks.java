@@ -11,7 +11,7 @@ import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports scheduled checks whose nodes or service no longer exist, as after a rename. */
+/** Reports scheduled checks whose nodes or service no longer exist. */
 final class UnmatchedChecks {
 
     private UnmatchedChecks() {}

@@ -24,6 +24,11 @@ public record NodeNames(List<String> patterns) {
         return new NodeNames(patterns);
     }
 
+    public NodeNames renamed(String former, String name) {
+        return new NodeNames(
+                patterns.stream().map(each -> each.equals(former) ? name : each).toList());
+    }
+
     public boolean contains(String node) {
         return patterns.isEmpty()
                 || patterns.stream()

@@ -37,6 +37,10 @@ public record ScheduledCheck(
         return interval.equals(other.interval) && check.equals(other.check) && seal.equals(other.seal);
     }
 
+    public ScheduledCheck withNodes(NodeNames other) {
+        return new ScheduledCheck(type, depends, interval, check, author, since, seal, other, repairs);
+    }
+
     /** Returns the signature if it is for a schedule and has not expired. */
     public Optional<CheckSeal> sealAt(Instant now) {
         return seal.filter(each -> each.id().startsWith(SEAL_ID_PREFIX) && now.isBefore(each.expires()));
