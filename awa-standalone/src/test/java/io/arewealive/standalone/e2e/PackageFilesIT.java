@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,30 @@ class PackageFilesIT {
             assertTrue(moved.err().contains("the move is cancelled"), moved::toString);
             String desired = first.awa("kv", "get", "awa/package/web/wish").out();
             assertTrue(desired.contains("\"move\":\"db-1\"") && desired.contains("\"ban\":{\"db-2\""), desired);
+        }
+    }
+
+    @Test
+    void moveThatALaterOneReplacesEndsAndUndoesNothing() throws Exception {
+        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
+            Box first = servers.box(1);
+            assertEquals(
+                    0,
+                    first.awa(
+                                    "package",
+                                    "init",
+                                    write(first, FILE + "start_timeout = 45\n").toString())
+                            .code());
+            awaitText(() -> first.awa("package", "status").out(), "running");
+            var waiting = CompletableFuture.supplyAsync(
+                    () -> first.runInOwnProcess("package", "move", "web", "db-2", "--once"));
+            awaitText(() -> first.awa("kv", "get", "awa/package/web/wish").out(), "\"move\":\"db-2\"");
+
+            assertEquals(0, first.awa("package", "move", "web", "db-1").code());
+
+            Box.Result replaced = waiting.get();
+            assertTrue(replaced.err().contains("a later command has bound it to db-1"), replaced::toString);
+            assertTrue(first.awa("kv", "get", "awa/package/web/wish").out().contains("\"move\":\"db-1\""));
         }
     }
 

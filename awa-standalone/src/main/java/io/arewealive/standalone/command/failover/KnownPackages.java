@@ -166,6 +166,12 @@ public final class KnownPackages {
         Set<String> said = new HashSet<>();
         PackageStatus now = existing(server, name);
         while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
+            boundElsewhere(server, name, node).ifPresent(other -> {
+                throw new CommandFailed(
+                        Exit.FAILED,
+                        "package \"" + name + "\" does not move to " + node + ": a later command has bound it to "
+                                + other);
+            });
             pendingChanges(server, name).filter(said::add).forEach(why -> shell.say("awa: " + why));
             if (mayBeSlow
                     && now.state() == PackageState.HALTING
@@ -190,6 +196,11 @@ public final class KnownPackages {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);
         }
+    }
+
+    /** Returns the node to which a package is bound, unless it is this one. */
+    static Optional<String> boundElsewhere(Server server, String name, String node) {
+        return desiredState(server, name).move().filter(bound -> !bound.equals(node));
     }
 
     private static Stream<String> pendingChanges(Server server, String name) {

@@ -308,6 +308,9 @@ public final class PackageGroup extends Group {
 
         /** Restores the binding and the ban that the move has replaced. The unbinding comes first, because a move may be refused now. */
         private void cancel(Server server, DesiredPackageState former, String target, Duration timeout) {
+            if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {
+                return; // a later move stays
+            }
             List<PackageChange> changes = new ArrayList<>(List.of(PackageChange.unbind(name())));
             former.move().ifPresent(bound -> changes.add(PackageChange.move(name(), bound)));
             Duration ban =
