@@ -77,9 +77,16 @@
     <test.only></test.only>
     <test.excluded>long,netns</test.excluded>
 
-    <!-- The integration tests of "mvn verify", one for each interface; a blank would become a part of a name. The profile remaining runs all others. -->
+    <!-- The integration tests of "mvn verify": one for each interface, and the quick ones of decisions that need a program, a socket or Spring.
+         A blank would become a part of a name. The profile remaining runs all others. -->
     <test.interfaces>RealNodeContractIT,LeadershipIT,ServerIT,RemoteAwaIT,AgentIT,WebServerIT,AutoConfigurationIT,AwaLockProviderIT,ControlScriptIT,FileLogRealIT,PostgresDiscoveryTableIT,PostgresTieBreakerIT</test.interfaces>
-    <test.included-its>${test.interfaces}</test.included-its>
+    <test.decisions>ChannelsIT,CheckPermissionsIT,ConfinedProbesIT,ControlServerIT,FenceFileIT,JoinIT,NodeExecIT,PackageControlsIT,ProbesIT,RemotePortIT,ResourceControlIT,SystemdScriptIT</test.decisions>
+    <test.starter>AnnotatedTasksIT,ApplicationTestsIT,DrainingIT,FirstJoinIT,HiddenTasksIT,InMemoryAwaIT,JobContextIT,SharedLeadershipIT,StartAdviceIT,StatusServletIT,TaskProblemsIT</test.starter>
+    <test.quick-its>${test.interfaces},${test.decisions},${test.starter}</test.quick-its>
+    <!-- The unit tests with many nodes or jobs, which the profile remaining runs. -->
+    <test.large>LargeClusterTest,PullTreeTest,RecordSpaceTest,ViewSuspensionTest</test.large>
+    <test.excluded-units>${test.large}</test.excluded-units>
+    <test.included-its>${test.quick-its}</test.included-its>
     <test.excluded-its>none</test.excluded-its>
     <test.server-forks>4</test.server-forks>
     <error-prone.version>2.42.0</error-prone.version>
@@ -432,6 +439,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
+            <excludes>
+              <exclude>**/*$*</exclude>
+              <exclude>${test.excluded-units}</exclude>
+            </excludes>
             <!-- The same on every machine, and what takes long does not come last. -->
             <runOrder>reversealphabetical</runOrder>
             <groups>${test.only}</groups>
@@ -822,7 +833,8 @@
       <id>remaining</id>
       <properties>
         <test.included-its>*IT</test.included-its>
-        <test.excluded-its>${test.interfaces}</test.excluded-its>
+        <test.excluded-its>${test.quick-its}</test.excluded-its>
+        <test.excluded-units>none</test.excluded-units>
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
@@ -831,7 +843,9 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <skipTests>true</skipTests>
+              <includes>
+                <include>${test.large}</include>
+              </includes>
             </configuration>
           </plugin>
         </plugins>
@@ -874,6 +888,7 @@
       <properties>
         <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF -Xep:InlineMeSuggester:OFF</awa.errors.of-tests>
         <test.excluded>netns</test.excluded>
+        <test.excluded-units>none</test.excluded-units>
         <test.included-its>*IT</test.included-its>
         <!-- The heap is for the simulation of 1,000 nodes. -->
         <test.jvm>-Dtest.thorough=true -XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>
