@@ -1,5 +1,7 @@
 package io.arewealive.core.settings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.settings.keys.CheckKeys;
 import io.arewealive.core.settings.keys.ExecKeys;
@@ -15,6 +17,7 @@ import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings of a node for checks.
@@ -51,7 +54,7 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
      * @throws IllegalArgumentException if a file cannot be read; the message names it
      */
     public List<PublicKey> readKeys() {
-        return keys.stream().map(CheckSettings::read).toList();
+        return keys.stream().map(CheckSettings::read).flatMap(Optional::stream).toList();
     }
 
     /** Reports keys that cannot be read, because the operator would expect them to be accepted. */
@@ -77,7 +80,13 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
         }
         for (Path file : files) {
             try {
-                PublicKey unused = read(file);
+                if (read(file).isEmpty()) {
+                    values.problems()
+                            .warn(
+                                    CheckKeys.OPERATORS.name(),
+                                    values.origin(CheckKeys.OPERATORS),
+                                    file + " is empty; if its key is revoked, remove it from this setting");
+                }
             } catch (IllegalArgumentException e) {
                 values.problems()
                         .error(
@@ -88,14 +97,18 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
         }
     }
 
-    private static PublicKey read(Path file) {
+    /** Returns empty for a file whose key was removed. */
+    private static Optional<PublicKey> read(Path file) {
         FileOwnerCheck.refusal(file).filter(why -> Files.exists(file)).ifPresent(why -> {
             throw new IllegalArgumentException(why + ", or other users could authorize commands as operators");
         });
         try {
             byte[] bytes =
                     SmallFile.read(file, MAX_KEY_BYTES).orElseThrow(() -> new IOException("it is too large for a key"));
-            return KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(SmallFile.pem(bytes)));
+            return new String(bytes, UTF_8).isBlank()
+                    ? Optional.empty()
+                    : Optional.of(KeyFactory.getInstance("Ed25519")
+                            .generatePublic(new X509EncodedKeySpec(SmallFile.pem(bytes))));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     file + " does not contain an Ed25519 public key in PEM format: " + e.getMessage()
