@@ -3,8 +3,10 @@ package io.arewealive.core.base.thread;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class CallbackPool implements AutoCloseable {
 
     // guarded by this
     private final Queue<Call> calls = new ArrayDeque<>();
+    private final Set<Thread> retired = new HashSet<>();
     private int idle;
     private boolean isThreadComing;
     private boolean isClosed;
@@ -99,6 +102,11 @@ public final class CallbackPool implements AutoCloseable {
         return impatient;
     }
 
+    /** Ends the thread of the current call after it, because the call may have left something bound to it, such as a transaction. */
+    public synchronized void retireThread() {
+        retired.add(Thread.currentThread());
+    }
+
     private synchronized void arrived() {
         isThreadComing = false;
     }
@@ -117,6 +125,9 @@ public final class CallbackPool implements AutoCloseable {
 
     /** Returns null if the thread is no longer needed. */
     private synchronized @Nullable Call take() {
+        if (retired.remove(Thread.currentThread())) {
+            return null;
+        }
         long endNanos = threads.nowNanos() + IDLE_NANOS;
         while (calls.isEmpty() && !isClosed && idle < MAX_IDLE) {
             long waitNanos = keepsThread && idle == 0 ? Long.MAX_VALUE : endNanos - threads.nowNanos();

@@ -157,8 +157,15 @@ final class JobThreads {
                     run.due(),
                     e);
         } finally {
+            if (thrown.isPresent() || wasInterrupted(name)) {
+                callbacks.retireThread();
+            }
             end(name, thrown);
         }
+    }
+
+    private synchronized boolean wasInterrupted(String name) {
+        return interrupted.containsKey(name);
     }
 
     private synchronized void end(String name, Optional<String> thrown) {
