@@ -147,7 +147,9 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     /** Waits for the pool, and for the connection beside it: the application may have taken the last idle one a moment ago. */
     private Taken awaitConnection() throws SQLException {
-        if (hikari.isEmpty() || !options.allowsOwn()) {
+        if (!threads.owns(Thread.currentThread())) { // the pool might enlist the connection in the caller's transaction
+            resolveSource();
+        } else if (hikari.isEmpty() || !options.allowsOwn()) {
             return borrowed(source.getConnection());
         }
         try (var pending = new PendingBorrow(source, requests)) {
@@ -157,6 +159,15 @@ public final class HostConnections implements Connections, AutoCloseable {
                 taken = lent.isPresent() ? lent.map(this::borrowed) : takeOwn(true);
             }
             return taken.get();
+        }
+    }
+
+    /** A proxy may create its pool at the first call, under a lock that the starting application holds. */
+    private void resolveSource() {
+        try {
+            boolean unused = source.isWrapperFor(DataSource.class);
+        } catch (SQLException | RuntimeException | AbstractMethodError e) {
+            // The request for a connection reports what matters.
         }
     }
 

@@ -218,6 +218,10 @@ final class OwnConnection implements AutoCloseable {
                 refusedAtLimit(cause).ifPresent(LimitedConnection::discard);
                 return lifetime;
             }
+            if (kind == LoginFailure.UNREACHABLE && dependence.get() == Dependence.NONE) {
+                // A pooler that pauses answers no login, and waits for the end of this session.
+                replace(Optional.empty()).ifPresent(LimitedConnection::discard);
+            }
             return failed(cause, kind == LoginFailure.UNREACHABLE);
         }
     }

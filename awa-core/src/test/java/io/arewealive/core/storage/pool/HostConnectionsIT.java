@@ -22,8 +22,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -311,19 +313,7 @@ class HostConnectionsIT {
         var fetches = new AtomicInteger();
         var isDown = new AtomicBoolean();
         var provided = new AtomicReference<>(user);
-        @SuppressWarnings("serial")
-        var driver = new PGSimpleDataSource() {
-            @Override
-            public Connection getConnection(String name, String password) throws SQLException {
-                if (isDown.get()) {
-                    attempts.incrementAndGet();
-                    throw new SQLException("down", "08001");
-                }
-                return super.getConnection(name, password);
-            }
-        };
-        driver.setUrl(DATABASE.server().url());
-        pool.setDataSource(driver);
+        pool.setDataSource(driverWithOutage(isDown, attempts));
         pool.setCredentialsProvider(() -> {
             fetches.incrementAndGet();
             return Credentials.of(provided.get(), "");
@@ -389,6 +379,49 @@ class HostConnectionsIT {
         await(() -> !query(connections, PID).equals(former));
     }
 
+    /** A pooler that pauses, or a server that shuts down, accepts no login and waits for the end of all sessions. */
+    @Test
+    void connectionOutlastsItsLifetimeInAnOutageOnlyWhileWorkDependsOnIt() throws SQLException {
+        dependence = Dependence.WORK;
+        var isDown = new AtomicBoolean();
+        var attempts = new AtomicInteger();
+        pool.setDataSource(driverWithOutage(isDown, attempts));
+        exhaust(pool);
+        var connections = connections(pool, Duration.ofSeconds(2));
+        query(connections, PID);
+        isDown.set(true);
+        await(() -> !query(connections, PID).isEmpty() && attempts.get() > 1);
+
+        dependence = Dependence.NONE;
+        await(() -> {
+            try {
+                return query(connections, PID).isEmpty();
+            } catch (SQLException e) {
+                return true;
+            }
+        });
+        awaitSessions(1);
+    }
+
+    /** A pool with JTA enlists a connection in the transaction of the thread that borrows it, and a lazy bean needs the thread that creates beans. */
+    @Test
+    void threadOfTheApplicationResolvesTheDataSourceButBorrowsNothing() throws SQLException {
+        Thread caller = Thread.currentThread();
+        List<String> calls = new CopyOnWriteArrayList<>();
+        var source = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (self, method, arguments) -> {
+                    calls.add(method.getName() + (Thread.currentThread().equals(caller) ? " by the caller" : ""));
+                    return method.getName().equals("isWrapperFor") ? false : method.invoke(pool, arguments);
+                });
+        try (var connections = new HostConnections(
+                threads,
+                source,
+                new HostConnections.Options(false, LONG, "discovery", () -> true, () -> dependence, text -> text))) {
+            assertEquals("1", query(connections, "SELECT 1"));
+        }
+        assertTrue(calls.get(0).endsWith("by the caller") && calls.contains("getConnection"), calls::toString);
+    }
+
     @Test
     void observerHasItsOwnOnlyWhileThePoolIsExhausted() throws SQLException {
         isNeeded = false;
@@ -446,6 +479,22 @@ class HostConnectionsIT {
         exhaust(pool);
 
         assertTrue(problemOfWait(connections(pool, LONG)).contains(pool.getPoolName()));
+    }
+
+    private static DataSource driverWithOutage(AtomicBoolean isDown, AtomicInteger attempts) {
+        @SuppressWarnings("serial")
+        var driver = new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection(String name, String password) throws SQLException {
+                if (isDown.get()) {
+                    attempts.incrementAndGet();
+                    throw new SQLException("down", "08001");
+                }
+                return super.getConnection(name, password);
+            }
+        };
+        driver.setUrl(DATABASE.server().url());
+        return driver;
     }
 
     private String problemOfWait(HostConnections connections) {
