@@ -1,5 +1,6 @@
 package io.arewealive.standalone.control;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,16 +27,19 @@ import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.management.Attribute;
+import javax.management.AttributeList;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerConnection;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,17 +54,18 @@ class ControlServerIT {
     @TempDir
     Path data;
 
+    private final MBeanServer server = MBeanServerFactory.newMBeanServer();
     private ObjectName probe;
     private ControlServer control;
 
     @BeforeEach
     void open() throws Exception {
-        MBeanServer beans = MBeanServerFactory.newMBeanServer();
+
         probe = new ObjectName("io.arewealive:type=Probe");
-        beans.registerMBean(new Probe.Bean(), probe);
-        beans.registerMBean(new Probe.Bean(), new ObjectName("elsewhere:type=Probe"));
-        beans.registerMBean(ManagementFactory.getRuntimeMXBean(), new ObjectName("java.lang:type=Runtime"));
-        control = ControlServer.open(data, beans, Map.of("name", "db-1"));
+        server.registerMBean(new Probe.Bean(), probe);
+        server.registerMBean(new Probe.Bean(), new ObjectName("elsewhere:type=Probe"));
+        server.registerMBean(ManagementFactory.getRuntimeMXBean(), new ObjectName("java.lang:type=Runtime"));
+        control = ControlServer.open(data, server, Map.of("name", "db-1"));
     }
 
     @AfterEach
@@ -120,6 +125,57 @@ class ControlServerIT {
             assertThrows(
                     SecurityException.class,
                     () -> beans.invoke(new ObjectName("elsewhere:type=Probe"), "answer", null, null));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "operator, io.arewealive, get set setAll answer act",
+        "operator, java.lang, get set setAll answer act",
+        "operator, io.arewealive.other, get",
+        "operator, com.sun.management, get",
+        "operator, java.util.logging, get",
+        "monitor, io.arewealive, get answer",
+        "monitor, java.lang, get",
+        "monitor, io.arewealive.other, get"
+    })
+    void roleAndDomainDecideAboutEachCall(String user, String domain, String allowed) throws Exception {
+        var name = new ObjectName(domain + ":type=Other");
+        server.registerMBean(new Probe.Bean(), name);
+        try (JMXConnector connector = connect(user)) {
+            MBeanServerConnection remote = connector.getMBeanServerConnection();
+            var change = new Attribute("Thing", "new");
+            Map<String, Executable> calls = Map.of(
+                    "get",
+                    () -> remote.getAttribute(name, "Thing"),
+                    "set",
+                    () -> remote.setAttribute(name, change),
+                    "setAll",
+                    () -> remote.setAttributes(name, new AttributeList(List.of(change))),
+                    "answer",
+                    () -> remote.invoke(name, "answer", null, null),
+                    "act",
+                    () -> remote.invoke(name, "act", null, null));
+            calls.forEach((what, call) -> {
+                if (List.of(allowed.split(" ")).contains(what)) {
+                    assertDoesNotThrow(call, what);
+                } else {
+                    assertThrows(SecurityException.class, call, what);
+                }
+            });
+        }
+    }
+
+    @Test
+    void monitorCallsOnlyWhatIsDeclaredToReturnInformation() throws Exception {
+        var undeclared = new ObjectName("io.arewealive:type=Undeclared");
+        server.registerMBean(new StandardMBean(new Probe.Bean(), Probe.class), undeclared);
+        try (JMXConnector connector = connect("monitor")) {
+            MBeanServerConnection remote = connector.getMBeanServerConnection();
+            assertThrows(SecurityException.class, () -> remote.invoke(undeclared, "answer", null, null));
+            assertThrows(
+                    SecurityException.class,
+                    () -> remote.invoke(probe, "answer", new Object[] {""}, new String[] {String.class.getName()}));
         }
     }
 

@@ -8,11 +8,13 @@ import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
+import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.exec.ExecMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("R16")
@@ -54,6 +57,26 @@ class PackageControlsIT {
             PackageDefinition withAddress = PackageVariables.definitionOf(Map.of("ip_1", "192.0.2.50"));
             assertTrue(controls.find("good", withAddress).defect().orElseThrow().contains("awa.packages.networks"));
             assertEquals(PackageControls.Found.NOTHING, controls.find("absent", withAddress));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rwxr-xr-x, false, true", "rwxr-xrwx, false, false", "rw-r--r--, false, false", "rwxr-xr-x, true, false"
+    })
+    void scriptThatAnotherUserCouldReplaceIsNotRun(String mode, boolean isLink, boolean isUsed) throws Exception {
+        Path file = Files.writeString(directory.resolve(isLink ? "target" : "web"), "#!/bin/sh\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+        if (isLink) {
+            Files.createSymbolicLink(directory.resolve("web"), file);
+        }
+        try (var threads = new Threads("n1", System::nanoTime);
+                var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
+            var settings =
+                    new PackageSettings(Optional.of(directory), List.of(), Optional.empty(), directory, Duration.ZERO);
+            PackageControls.Found found =
+                    new PackageControls(threads, settings, programs.exec()).find("web", PackageDefinition.DEFAULT);
+            assertEquals(isUsed, found.control().isPresent());
+            assertEquals(isUsed, found.defect().isEmpty());
         }
     }
 }
