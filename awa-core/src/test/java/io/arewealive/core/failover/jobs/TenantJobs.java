@@ -34,6 +34,7 @@ final class TenantJobs {
     final List<ScheduleRules> nodes = new ArrayList<>();
     final List<String> begun = new ArrayList<>();
     final JobAlerts alerts = new JobAlerts();
+    JobOptions options = JobOptions.DEFAULT;
     int mostRuns;
     boolean hasQuorum = true;
     int refusedAsFull;
@@ -61,12 +62,7 @@ final class TenantJobs {
         for (int i = 0; i < count; i++) {
             Schedule schedule = schedules.apply(i);
             for (ScheduleRules rules : nodes) {
-                rules.enter(
-                        "report:" + i,
-                        DueTimes.of(schedule, JobOptions.DEFAULT),
-                        schedule.catchesUp(),
-                        JobOptions.DEFAULT,
-                        now);
+                rules.enter("report:" + i, DueTimes.of(schedule, options), schedule.catchesUp(), options, now);
             }
         }
         run(10);

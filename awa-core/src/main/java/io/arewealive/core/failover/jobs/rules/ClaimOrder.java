@@ -1,12 +1,15 @@
 package io.arewealive.core.failover.jobs.rules;
 
 import io.arewealive.core.consensus.liveness.RendezvousHash;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.NextRun;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Gives the nodes different short delays for each run, so that usually one node claims it, and not always the same one. */
 final class ClaimOrder {
@@ -22,10 +25,16 @@ final class ClaimOrder {
     /** @param simultaneous how many jobs became due together. The nodes before this one need time for their shares of them */
     static Duration delay(JobEntry entry, DueTimes times, NextRun run, JobSnapshot snapshot, int simultaneous) {
         long key = ((long) entry.name().hashCode() << Integer.SIZE) + run.at().getEpochSecond();
-        long own = RendezvousHash.of(key, snapshot.self());
+        // The cause of a failure may lie in its node, which therefore has the last turn for the retry.
+        Optional<NodeId> failed = entry.run()
+                .filter(last -> last.state() == RunState.FAILED && run.attempt().number() > 1)
+                .map(ScheduledRun::node);
+        ToLongFunction<NodeId> rank =
+                node -> failed.filter(node::equals).isPresent() ? Long.MAX_VALUE : RendezvousHash.of(key, node);
+        long own = rank.applyAsLong(snapshot.self());
         int turn = 0;
         for (NodeId node : competitors(entry, snapshot)) {
-            turn += RendezvousHash.of(key, node) < own && snapshot.isOnline(node) ? 1 : 0;
+            turn += rank.applyAsLong(node) < own && snapshot.isOnline(node) ? 1 : 0;
         }
         long millis = Math.min(MAX_DELAY_MILLIS, (TURN_MILLIS + simultaneous / 2) * Math.min(MAX_TURNS, turn));
         if (millis > TURN_MILLIS * MAX_TURNS) { // the turn must come before the next due time replaces this one
