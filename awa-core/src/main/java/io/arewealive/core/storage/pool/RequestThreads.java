@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  */
 final class RequestThreads implements AutoCloseable {
     private static final String CONNECTION_FAILURE = "08006";
+    private static final String CANCELLED = "57014";
     private static final int MAX_THREADS = 16;
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
@@ -59,11 +60,25 @@ final class RequestThreads implements AutoCloseable {
         }
         try {
             return awaitProgress(connection, result);
+        } catch (SQLException e) {
+            throw explained(e);
         } finally {
             if (!result.isDone()) {
                 connection.abandon();
             }
         }
+    }
+
+    /** PostgreSQL reports the time limit of a statement as a request of the user. */
+    private static SQLException explained(SQLException e) {
+        return CANCELLED.equals(e.getSQLState())
+                ? new SQLException(
+                        "a statement was cancelled, as happens when another session holds a lock on its table for too long: "
+                                + e.getMessage(),
+                        CANCELLED,
+                        e.getErrorCode(),
+                        e)
+                : e;
     }
 
     private static <T> T awaitProgress(LimitedConnection connection, Future<T> result) throws SQLException {

@@ -214,6 +214,15 @@ class HostConnectionsIT {
     }
 
     @Test
+    void cancelledStatementSuggestsALock() throws SQLException {
+        var connections = connections(pool, LONG);
+        var failure = assertThrows(
+                SQLException.class,
+                () -> query(connections, "SELECT pg_cancel_backend(pg_backend_pid()), pg_sleep(60)"));
+        assertTrue(failure.getMessage().contains("another session holds a lock"), failure::toString);
+    }
+
+    @Test
     void abandonedRequestIsNoSignOfAMissingTable() throws SQLException {
         try (var connection = new LimitedConnection(pool.getConnection())) {
             connection.abandon();
