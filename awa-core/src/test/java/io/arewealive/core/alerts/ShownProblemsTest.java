@@ -80,4 +80,12 @@ class ShownProblemsTest {
 
         assertEquals(expected, shown(Statuses.cluster(List.of(viewer, other), true, quorum, own)));
     }
+
+    @Test
+    void summaryEndsTheQuietTimeAndACauseMutesNothingUnrelated() {
+        ClusterStatus status = Statuses.cluster(
+                List.of(viewer), warning(ProblemCode.TASK_SKIPPED), warning(ProblemCode.POOL_EXHAUSTED));
+        store(status.viewerId(), new Problem(ProblemCode.MORE_PROBLEMS, Severity.WARNING, "alerts", "", ""));
+        assertEquals("warning broken; warning broken", shown(status));
+    }
 }

@@ -16,6 +16,7 @@ import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -239,5 +240,62 @@ class ActionsTest {
                 "db is run by the package shop",
                 () -> operator.services().rollingRestart(operator.select("all"), ActionOptions.DEFAULT));
         assertEquals("", operator.queue());
+    }
+
+    @Test
+    void nodeRunsSixteenActionsOrRepairsAtOnce() {
+        List<Daemon> all = IntStream.range(0, 18)
+                .mapToObj(number -> new Daemon(cluster, "s" + number, cluster.n1.host)
+                        .withRestarts()
+                        .on(cluster.n1))
+                .toList();
+        cluster.run(5);
+        for (Daemon each : all) {
+            each.started = WRONG;
+            each.state = WRONG;
+        }
+        cluster.run(35);
+        operator.act(ActionType.START, cluster.n1.host);
+        assertEquals(
+                16,
+                cluster.commands.stream().filter(each -> each.contains("start")).count());
+    }
+
+    @Test
+    void failedRestartOfAServingServiceStartsNothingAndIsReplacedOnlyByItsRepetition() {
+        web.failingCommands.add("stop");
+        operator.act(ActionType.RESTART, "web");
+        operator.act(ActionType.START, "web");
+        assertEquals("n2 stop web", cluster.takeCommands());
+        assertEquals("1 restart web failed", operator.queue());
+
+        request(ActionType.RESTART, 0, false);
+        request(ActionType.STOP, 0, false);
+        cluster.run(5);
+        request(ActionType.RESTART, 0, false);
+        assertEquals("3 restart web failed, 4 stop web waiting, 5 restart web waiting", operator.queue());
+    }
+
+    @Test
+    void actionThatKeepsEndingItsNodeIsTriedFourTimes() {
+        web.started = WRONG;
+        request(ActionType.RESTART, 0, true);
+        for (int attempt = 0; attempt < 6; attempt++) {
+            cluster.run(10);
+            cluster.n2.start();
+        }
+        assertEquals(8, cluster.commands.size());
+        assertEquals("1 restart web failed", operator.queue());
+    }
+
+    @Test
+    void localCommandOfALoopbackServiceRunsWhereItIsProbed() {
+        Daemon db = new Daemon(cluster, "db", "127.0.0.1").withLocalCommands().on(cluster.n2, cluster.n3);
+        cluster.run(5);
+        String home = db.shown().node().orElseThrow();
+        operator.act(ActionType.STOP, "db");
+        (home.equals("n2") ? cluster.n2 : cluster.n3).kill();
+        operator.act(ActionType.START, "db");
+        assertEquals(home + " stop db", cluster.takeCommands());
     }
 }

@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.alerts.receivers.ExtensionReceiver;
+import io.arewealive.event.Event;
 import io.arewealive.kv.KvWrite;
+import io.arewealive.spi.EventReceiver;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,5 +236,29 @@ class AlertDeliveryTest {
         raise(1);
         cluster.run(60);
         assertEquals("warning alerts-not-recorded alerts", inbox.take());
+    }
+
+    @Test
+    void eventsForAProgramAreSentOnceAndWithoutALimit() {
+        List<Long> numbers = new ArrayList<>();
+        var traps = new EventReceiver() {
+            @Override
+            public boolean accepts(Event event) {
+                return true;
+            }
+
+            @Override
+            public void send(List<Event> events, Consumer<Optional<String>> then) {
+                events.forEach(each -> numbers.add(each.number()));
+                then.accept(Optional.empty());
+            }
+        };
+        raise(1);
+        cluster.nodes.forEach(node -> node.receivers.add(new ExtensionReceiver("traps", traps, cluster.now())));
+        for (long number = 2; number < 25; number++) {
+            raise(1);
+            assertEquals(List.of(number), numbers);
+            numbers.clear();
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.alerts.AlertRecords;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.event.EventType;
 import io.arewealive.status.NodeState;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When alerts are raised and cleared. */
@@ -299,6 +301,56 @@ class AlertLifeTest {
     }
 
     @Test
+    void oneNodeOfAConnectedGroupReportsTheQuorumEvenInItsMaintenance() {
+        cluster.n1.setMaintenance(true);
+        cluster.lacksQuorum = true;
+        cluster.run(60);
+        cluster.lacksQuorum = false;
+        cluster.run(10);
+        assertEquals(NO_QUORUM + ", ended cluster", inbox.take());
+        assertEquals(List.of("n1", "n1"), inbox.senders);
+    }
+
+    @Test
+    void nextNodeOfTheGroupSendsTheEndIfTheFirstIsLost() {
+        cluster.lacksQuorum = true;
+        assertNext(6, 7, NO_QUORUM);
+        cluster.n1.kill();
+        cluster.run(3);
+        cluster.n1.start();
+        cluster.lacksQuorum = false;
+        cluster.run(10);
+        assertEquals(NO_QUORUM + ", ended cluster", inbox.take());
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "NOT_JOINED",
+                "NOT_ADMITTED",
+                "RECOVERED_TWICE",
+                "LOG_CONFLICT",
+                "LOG_NOT_WRITABLE",
+                "FORMATION_WAITS",
+                "FOREIGN_CLUSTER",
+                "SELF_FENCED",
+                "TABLE_KEY_MISSING",
+                "TABLE_DUPLICATES",
+                "POOL_EXHAUSTED",
+                "TIE_BREAKER_UNAVAILABLE",
+                "TIE_BREAKER_OUTDATED",
+                "OTHER_NODE_DECIDES",
+                "DATA_OUTDATED"
+            })
+    void mutedCauseIsNamedAndDoesNotMuteTheLossOfTheQuorum(ProblemCode cause) {
+        cluster.lacksQuorum = true;
+        cluster.problems.add(Mutes.asInformation(warning(cause, "it")));
+        cluster.await(6, 7, inbox::hasMessages);
+        assertEquals(
+                "on n1: no quorum; it fails", inbox.last().report().problem().message());
+    }
+
+    @Test
     void nodeThatStartsAloneWaitsTwoMinutesForTheOthers() {
         cluster.nodes.forEach(ScenarioNode::kill);
         cluster.n3.start();
@@ -323,5 +375,26 @@ class AlertLifeTest {
         cluster.isStoreFull = false;
         assertNext(1, 2, "warning job-failed it");
         assertNext(12, 17, "ended alerts");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CRITICAL, 0, false, 6",
+        "CRITICAL, 60, false, 6",
+        "CRITICAL, 5, true, 6",
+        "CRITICAL, 15, true, 126",
+        "WARNING, 0, false, 126"
+    })
+    void eventOfANodeAnnouncesItsAlertIfItIsSevereAndCurrent(
+            Severity severity, int age, boolean isFollowed, int seconds) {
+        cluster.publish(new ClusterEventDraft(EventType.NODE_STATUS, severity, "n9", "lost", Map.of()));
+        cluster.publish(new ClusterEventDraft(
+                EventType.NODE_STATUS, Severity.INFO, isFollowed ? "n9" : "n8", "back", Map.of()));
+        cluster.run(age);
+        cluster.problems.add(critical(ProblemCode.NODE_OFFLINE, "n9"));
+        assertNext(seconds, seconds + 1, "critical node-offline n9");
+        assertEquals(
+                seconds == 6 ? Severity.INFO : Severity.CRITICAL,
+                cluster.events.get(2).severity());
     }
 }

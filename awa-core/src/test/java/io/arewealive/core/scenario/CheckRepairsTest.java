@@ -303,4 +303,17 @@ class CheckRepairsTest {
         cluster.n2.start();
         cluster.await(299, 302, () -> !cluster.status().problems().isEmpty());
     }
+
+    @Test
+    void checkWaitsForTheRepairOfItsDependency() {
+        Daemon mount = new Daemon(cluster, "mount", cluster.n2.host).asCheckOn(cluster.n2, "", Optional.empty());
+        disk.asCheckOn(cluster.n2, "mount", Optional.empty());
+        cluster.run(15);
+        mount.state = WRONG;
+        mount.started = WRONG;
+        disk.state = WRONG;
+        cluster.await(2, 15, () -> !cluster.commands.isEmpty());
+        cluster.run(1);
+        assertEquals("n2 repair mount", cluster.takeCommands());
+    }
 }

@@ -100,6 +100,11 @@ public final class Daemon {
         return this;
     }
 
+    Daemon ofKind(String kind) {
+        service = service.withKind(kind, kind);
+        return this;
+    }
+
     Daemon with(Consumer<Daemon> change) {
         change.accept(this);
         return this;

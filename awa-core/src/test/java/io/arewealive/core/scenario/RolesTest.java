@@ -14,6 +14,7 @@ import io.arewealive.core.fleet.service.Level;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.status.Section;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -276,5 +277,96 @@ class RolesTest {
         cluster.n1.delete();
         cluster.run(10);
         assertEquals(List.of("d"), masters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void otherKindInTheSameClusterIsAGroupOfItsOwn(boolean isRolling) {
+        new Daemon(cluster, "0", "far.test")
+                .withRole("master", "shop")
+                .ofKind("cache")
+                .on(cluster.n1);
+        new Daemon(cluster, "1", "far.test")
+                .withRole("slave", "shop")
+                .ofKind("cache")
+                .on(cluster.n1);
+        cluster.run(5);
+        assertEquals(List.of(), cluster.alarms());
+        if (isRolling) {
+            operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        } else {
+            operator.services().switchMaster(operator.select("b"), ActionOptions.DEFAULT);
+            operator.switchTo("1");
+        }
+        cluster.run(20);
+        assertEquals(List.of("1", "b"), masters());
+    }
+
+    @Test
+    void replicaWithoutTheCommandIsNotChosen() {
+        b.with(it -> it.commands.remove("promote")).on(cluster.n2);
+        cluster.run(5);
+        operator.switchTo("shop");
+        assertEquals(List.of("c"), masters());
+    }
+
+    @Test
+    void failedPromotionForbidsASwitchButNotItsOwnRepetition() {
+        operator.act(ActionType.DEMOTE, "a");
+        b.failingCommands.add("promote");
+        operator.act(ActionType.PROMOTE, "b");
+        assertRejected("another change of the master is open", () -> operator.switchTo("c"));
+        b.failingCommands.clear();
+        operator.act(ActionType.PROMOTE, "b");
+        assertEquals(List.of("b"), masters());
+    }
+
+    @Test
+    void promotionWaitsUntilTheGroupOfItsServiceIsKnown() {
+        new Daemon(cluster, "d", "far.test").withRole("slave", "shop").on(cluster.n2).state = WRONG;
+        queue(ActionType.PROMOTE, "d");
+        cluster.run(1);
+        assertEquals("1 promote d waiting", operator.queue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop, false", "other, true"})
+    void refusedChangeOfARoleForbidsRestartsInItsGroup(String group, boolean isRestarted) {
+        Daemon d = new Daemon(cluster, "d", cluster.n3.host)
+                .withRole("slave", group)
+                .withRestarts()
+                .on(cluster.n3);
+        cluster.run(5);
+        cluster.n1.kill();
+        operator.act(ActionType.DEMOTE, "a");
+        d.state = WRONG;
+        cluster.run(20);
+        assertEquals(isRestarted, d.isUp());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"start, start, false", "demote, start, true", "promote, start, true", "start, promote, true"})
+    void masterOfADeletedNodeIsKeptOnlyIfItsGroupCanChangeRoles(String ofMaster, String ofReplica, boolean isKept) {
+        new Daemon(cluster, "d", "far.test")
+                .withRole("master", "other")
+                .with(it -> it.commands.retainAll(Set.of(ofMaster)))
+                .on(cluster.n3);
+        new Daemon(cluster, "e", "far.test")
+                .withRole("slave", "other")
+                .with(it -> it.commands.retainAll(Set.of(ofReplica)))
+                .on(cluster.n3);
+        cluster.run(15);
+        cluster.n3.delete();
+        cluster.run(5);
+        assertEquals(isKept, masters().contains("d"));
+    }
+
+    @Test
+    void promotedMasterOutlastsItsNodeEvenBesideANewOne() {
+        operator.switchTo("b");
+        cluster.n2.delete();
+        new Daemon(cluster, "d", "far.test").withRole("master", "shop").on(cluster.n3);
+        cluster.run(10);
+        assertEquals(List.of("b", "d"), masters());
     }
 }

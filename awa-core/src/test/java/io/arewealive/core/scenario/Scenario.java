@@ -53,6 +53,10 @@ public final class Scenario {
     public final List<String> commands = new ArrayList<>();
 
     public boolean isStoreFull;
+
+    /** Whether the quorum needs something that is missing, such as a database. */
+    boolean lacksQuorum;
+
     public int writes;
     public long epoch = 1;
 

@@ -127,7 +127,8 @@ public final class ScenarioNode {
     }
 
     private boolean hasQuorum() {
-        return isOnline()
+        return !scenario.lacksQuorum
+                && isOnline()
                 && 2 * scenario.nodes.stream().filter(ScenarioNode::isOnline).count() > scenario.nodes.size();
     }
 

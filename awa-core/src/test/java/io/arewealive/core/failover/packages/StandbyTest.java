@@ -61,6 +61,18 @@ class StandbyTest {
     }
 
     @Test
+    void missingProgramIsNoSecondRunEvenAtTheFirstSearch() {
+        var fresh = new SimCluster(1, SimCluster.Fence.NONE);
+        fresh.define(Map.of("preferred_owner", "n1"));
+        fresh.run(12);
+        fresh.hosts.get(1).behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.UNUSABLE);
+        fresh.run(25);
+        assertEquals(
+                List.of(ProblemCode.PACKAGE_UNUSABLE),
+                fresh.problems().stream().map(Problem::code).toList());
+    }
+
+    @Test
     void statusThatHangsIsNoSecondRunAndDelaysNoMove() {
         SimHost third = cluster.hosts.get(2);
         third.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.HANG);

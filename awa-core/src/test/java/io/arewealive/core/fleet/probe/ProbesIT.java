@@ -12,6 +12,7 @@ import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Evidence;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
+import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
@@ -118,15 +119,19 @@ class ProbesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "ssh, SSH-2.0-OpenSSH_9.2, RUNNING",
-        "ssh, 220 mail ready, WRONG_ANSWER",
-        "memcached, VERSION 1.6.18, RUNNING",
-        "redis, +PONG, RUNNING",
-        "redis, -NOAUTH Authentication required., RUNNING",
-        "redis, -ERR unknown command, WRONG_ANSWER",
-        "tcp, whatever, RUNNING"
+        "ssh, SSH-2.0-OpenSSH_9.2, RUNNING, NONE",
+        "ssh, 220 mail ready, WRONG_ANSWER, RESTART",
+        "memcached, VERSION 1.6.18, RUNNING, NONE",
+        "memcached, ERROR Too many open connections, WRONG_ANSWER, NONE",
+        "redis, +PONG, RUNNING, NONE",
+        "redis, -NOAUTH Authentication required., RUNNING, NONE",
+        "redis, -ERR unknown command, WRONG_ANSWER, ACTION",
+        "redis, -ERR max number of clients reached, WRONG_ANSWER, NONE",
+        "redis, -LOADING the dataset, SILENT, NONE",
+        "redis, nonsense, WRONG_ANSWER, RESTART",
+        "tcp, whatever, RUNNING, NONE"
     })
-    void checksResponseOfServer(String probe, String answer, StateCode code) throws Exception {
+    void checksResponseOfServer(String probe, String answer, StateCode code, Evidence evidence) throws Exception {
         try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             var server = new Thread(() -> {
                 try (Socket connection = listener.accept()) {
@@ -139,10 +144,8 @@ class ProbesIT {
             });
             server.start();
 
-            assertEquals(
-                    code,
-                    probe(Map.of("probe", probe, "port", Integer.toString(listener.getLocalPort())))
-                            .code());
+            Observation found = observation(Map.of("probe", probe, "port", Integer.toString(listener.getLocalPort())));
+            assertEquals(List.of(code, evidence), List.of(found.code(), found.evidence()));
             server.join();
         }
     }
@@ -268,7 +271,16 @@ class ProbesIT {
     @CsvSource({
         "200, SERVING NONE",
         "401, ANSWERING NONE",
+        "403, ANSWERING ACTION",
         "404, ANSWERING ACTION",
+        "407, ANSWERING NONE",
+        "429, ANSWERING NONE",
+        "499, ANSWERING ACTION",
+        "500, ANSWERING RESTART",
+        "504, ANSWERING ACTION",
+        "599, ANSWERING RESTART",
+        "399, SERVING NONE",
+        "400, ANSWERING ACTION",
         "502, ANSWERING ACTION",
         "503, ANSWERING RESTART"
     })
@@ -283,13 +295,64 @@ class ProbesIT {
     }
 
     @Test
-    void faultOfAProbeJustifiesNoRestart() {
-        Probe faulty = (now, timeout) -> {
-            throw new IllegalStateException();
-        };
-
+    void missingTextJustifiesARestart() {
         assertEquals(
-                Evidence.ACTION, ProbeCalls.run(faulty, Instant.EPOCH, TIMEOUT).evidence());
+                "ANSWERING RESTART",
+                observe(Map.of(
+                        "probe",
+                        "http",
+                        "url",
+                        "http://127.0.0.1:" + web.getAddress().getPort() + "/200",
+                        "expect",
+                        "absent")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java.net.ConnectException, REFUSED RESTART",
+        "java.net.SocketException, SILENT RESTART",
+        "java.net.SocketTimeoutException, SILENT RESTART",
+        "java.io.EOFException, SILENT RESTART",
+        "java.sql.SQLTimeoutException, SILENT RESTART",
+        "java.util.concurrent.TimeoutException, SILENT RESTART",
+        "java.net.NoRouteToHostException, SILENT ACTION",
+        "java.net.UnknownHostException, SILENT ACTION",
+        "javax.net.ssl.SSLHandshakeException, ANSWERING ACTION",
+        "java.lang.IllegalStateException, SILENT ACTION"
+    })
+    void onlyABrokenConnectionJustifiesARestart(Class<? extends Exception> cause, String expected) {
+        Probe faulty = (now, timeout) -> {
+            throw new SQLException(cause.getConstructor(String.class).newInstance("planted"));
+        };
+        Observation found = ProbeCalls.run(faulty, Instant.EPOCH, TIMEOUT);
+        assertEquals(expected, found.presence() + " " + found.evidence());
+        assertEquals(
+                Observation.of(StateCode.SILENT, "no answer within 30s", Observation.Presence.SILENT, Evidence.RESTART),
+                ProbeCalls.timedOut(faulty, TIMEOUT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "exit 0, SERVING NONE, RUNNING",
+        "exit 1, UNKNOWN ACTION, STOPPED",
+        "echo WARNING - slow; exit 1, SERVING ACTION, STOPPED",
+        "exit 2, ABSENT RESTART, STOPPED",
+        "echo HTTP CRITICAL; exit 2, UNKNOWN RESTART, STOPPED",
+        "exit 3, UNKNOWN NONE, STOPPED",
+        "exit 4, ABSENT RESTART, STOPPED",
+        "exit 126, UNKNOWN ONE_ACTION, UNKNOWN",
+        "exit 127, UNKNOWN ONE_ACTION, UNKNOWN",
+        "sleep 600, SILENT RESTART, UNKNOWN"
+    })
+    void exitCodeDecidesAboutRepairsAndMachines(String command, String expected, StateCode ofMachine) throws Exception {
+        try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
+            var probe = new CommandProbe("web", command);
+            probe.setContext(new ProbeContext(programs.exec(), new ProbeContext.AccessibleFiles(List.of(), 0), null));
+            Duration timeout = command.startsWith("sleep") ? Duration.ofMillis(50) : TIMEOUT;
+            Observation found = probe.observe(Instant.EPOCH, timeout);
+            assertEquals(expected, found.presence() + " " + found.evidence());
+            assertEquals(ofMachine, probe.machineState(timeout).code());
+        }
     }
 
     @Test
@@ -320,9 +383,13 @@ class ProbesIT {
         assertEquals(List.of(host, "Basic YTpi"), headers);
     }
 
-    private static String observe(Map<String, String> settings) {
-        Observation found = ProbeCalls.run(
+    private static Observation observation(Map<String, String> settings) {
+        return ProbeCalls.run(
                 new ServiceSettings("web", settings).probe(ServiceSettings.probeProviders()), Instant.EPOCH, TIMEOUT);
+    }
+
+    private static String observe(Map<String, String> settings) {
+        Observation found = observation(settings);
         return found.presence() + " " + found.evidence();
     }
 
