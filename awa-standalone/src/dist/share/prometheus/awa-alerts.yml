@@ -16,6 +16,10 @@ groups:
       # The codes that are only information, as during maintenance.
       - record: awa:problem:muted
         expr: count by (namespace, cluster, code) (awa:problem) unless on (namespace, cluster, code) awa:problem{severity!="info"}
+      # The clusters that cannot tell what is wrong, for up to ten minutes after their last scrape. The last line of each alert about a cluster
+      # keeps it firing meanwhile. keep_firing_for would need Prometheus 2.42, and would delay real recoveries.
+      - record: awa:unknown
+        expr: count by (namespace, cluster) (max_over_time(awa_quorum[10m])) unless on (namespace, cluster) awa_quorum == 1
       # If all nodes that are online can be scraped, the cluster knows whether this one is missed.
       - alert: AwaTargetDown
         expr: >-
@@ -48,7 +52,9 @@ groups:
         annotations:
           summary: 'No node of {{ $labels.cluster }} can be scraped.'
       - alert: AwaNoQuorum
-        expr: max by (namespace, cluster) (awa_quorum) == 0 unless on (namespace, cluster) awa:problem:muted{code="no-quorum"}
+        expr: >-
+          max by (namespace, cluster) (awa_quorum) == 0 unless on (namespace, cluster) awa:problem:muted{code="no-quorum"}
+          or count by (namespace, cluster) (ALERTS{alertname="AwaNoQuorum", alertstate="firing"}) and on (namespace, cluster) awa:unknown unless on (namespace, cluster) awa_quorum
         for: 30s
         labels:
           severity: critical
@@ -75,6 +81,7 @@ groups:
         expr: >-
           count by (namespace, cluster, node) (awa_node_info{state="offline", lifetime="permanent"} and on (namespace, cluster, viewer) awa_quorum == 1)
           unless on (namespace, cluster, node) awa_node_maintenance == 1
+          or count by (namespace, cluster, node) (ALERTS{alertname="AwaNodeOffline", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: critical
@@ -84,6 +91,7 @@ groups:
         expr: >-
           max by (namespace, cluster, node) (awa_node_lag_entries and on (namespace, cluster, viewer, node) awa_node_online == 1) > 1000
           unless on (namespace, cluster, node) awa_node_maintenance == 1
+          or count by (namespace, cluster, node) (ALERTS{alertname="AwaNodeBehind", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 5m
         labels:
           severity: warning
@@ -94,6 +102,7 @@ groups:
           min by (namespace, cluster, node) (abs(awa_node_clock_offset_seconds)
           unless on (namespace, cluster, node, viewer) label_replace(awa_quorum, "node", "$1", "viewer", "(.*)")) > 1
           unless on (namespace, cluster, node) awa_node_maintenance == 1
+          or count by (namespace, cluster, node) (ALERTS{alertname="AwaClockOffset", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 5m
         labels:
           severity: warning
@@ -103,6 +112,7 @@ groups:
         expr: >-
           max by (namespace, cluster, name) (awa_leadership_has_leader{name!~"package[.].*"}) == 0
           and on (namespace, cluster) awa:problem{code="leadership-vacant", severity!="info"}
+          or count by (namespace, cluster, name) (ALERTS{alertname="AwaNoLeader", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: critical
@@ -113,6 +123,7 @@ groups:
           max by (namespace, cluster, name) (awa_package_running) == 0
           unless on (namespace, cluster, name) awa_package_info{state=~"halting|halted"}
           and on (namespace, cluster) awa:problem{code=~"package-(not-running|failed)", severity!="info"}
+          or count by (namespace, cluster, name) (ALERTS{alertname="AwaPackageDown", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: critical
@@ -123,6 +134,7 @@ groups:
           count by (namespace, cluster, name) (awa_job_failing == 1 and on (namespace, cluster, viewer, instance) awa_quorum == 1)
           or count by (namespace, cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (namespace, cluster, viewer) awa_quorum == 1)
           unless on (namespace, cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
+          or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobFailed", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: warning
@@ -138,28 +150,36 @@ groups:
         annotations:
           summary: 'Runs of {{ or $labels.name "jobs" }} have failed repeatedly in the last ten minutes.'
       - alert: AwaJobHanging
-        expr: count by (namespace, cluster, name) (awa_job_state_info{state="hanging"})
+        expr: >-
+          count by (namespace, cluster, name) (awa_job_state_info{state="hanging"})
+          or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobHanging", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'A run of the job {{ $labels.name }} has not ended in time.'
       - alert: AwaJobOverdue
-        expr: count by (namespace, cluster, name) (awa_job_state_info{state="overdue"})
+        expr: >-
+          count by (namespace, cluster, name) (awa_job_state_info{state="overdue"})
+          or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobOverdue", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'The job {{ $labels.name }} has not started on time.'
       - alert: AwaServiceDown
-        expr: count by (namespace, cluster, name) (awa_service_info{level="critical"} and on (namespace, cluster, viewer) awa_quorum == 1)
+        expr: >-
+          count by (namespace, cluster, name) (awa_service_info{level="critical"} and on (namespace, cluster, viewer) awa_quorum == 1)
+          or count by (namespace, cluster, name) (ALERTS{alertname="AwaServiceDown", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: 'The service {{ $labels.name }} has failed.'
       - alert: AwaCheckFailed
-        expr: count by (namespace, cluster, name, node) (awa_check_info{level!="info"} and on (namespace, cluster, viewer) awa_quorum == 1)
+        expr: >-
+          count by (namespace, cluster, name, node) (awa_check_info{level!="info"} and on (namespace, cluster, viewer) awa_quorum == 1)
+          or count by (namespace, cluster, name, node) (ALERTS{alertname="AwaCheckFailed", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 5m
         labels:
           severity: warning
@@ -185,6 +205,7 @@ groups:
         expr: >-
           (min by (namespace, cluster) (awa_keys_expiry_timestamp_seconds) - time()) / 86400 < 30
           unless on (namespace, cluster) awa:problem:muted{code="keys-expiring"}
+          or count by (namespace, cluster) (ALERTS{alertname="AwaKeysExpire", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 5m
         labels:
           severity: warning
@@ -225,6 +246,7 @@ groups:
           or count by (namespace, cluster, code, severity) (
           awa:problem{code="service-down", severity="warning"} and on (namespace, cluster, viewer, instance) awa_quorum == 1
           or awa:problem{code="keys-expiring", severity="critical"})
+          or count by (namespace, cluster, code, severity) (ALERTS{alertname="AwaProblem", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         annotations:
           summary: '{{ $labels.cluster }} has the problem {{ $labels.code }}.'

@@ -333,3 +333,26 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="AwaWrongCluster",instance="b"}', value: 1}
+  - name: neither a failed scrape nor a missing quorum is a recovery
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="gap",viewer="a"}', values: '1+0x8 stale 1'}
+      - {series: 'awa_job_failing{cluster="gap",viewer="a",name="report"}', values: '1+0x8 stale 1'}
+      - {series: 'awa_problem{cluster="gap",viewer="a",code="hook-failed",severity="warning"}', values: '1+0x8 stale 1'}
+      - {series: 'awa_quorum{cluster="election",viewer="a"}', values: '1+0x8 0 1'}
+      - {series: 'awa_service_info{cluster="election",viewer="a",name="web",level="critical"}', values: '1+0x8 stale 1'}
+      - {series: 'awa_quorum{cluster="down",viewer="a"}', values: '0+0x8 stale 0'}
+      - {series: 'awa_quorum{cluster="recovered",viewer="a"}', values: '1+0x8 stale 1'}
+      - {series: 'awa_job_failing{cluster="recovered",viewer="a",name="report"}', values: '1+0x8 stale 0'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaJobFailed",cluster="gap"}', value: 1}
+          - {labels: '{alertname="AwaProblem",cluster="gap"}', value: 1}
+          - {labels: '{alertname="AwaServiceDown",cluster="election"}', value: 1}
+          - {labels: '{alertname="AwaNoQuorum",cluster="down"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="AwaClusterAbsent"}', value: 4}
