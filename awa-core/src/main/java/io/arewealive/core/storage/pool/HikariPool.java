@@ -55,6 +55,16 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         }
     }
 
+    /** Returns whether a data source has a pool of this type that has never got a connection. */
+    static boolean isUnstarted(DataSource source, Class<?> type) {
+        try {
+            return source.isWrapperFor(type)
+                    && get(type, source.unwrap(type), "getHikariPoolMXBean").isEmpty();
+        } catch (SQLException | RuntimeException e) {
+            return false; // a wrapper that does not reveal its pool
+        }
+    }
+
     String name() {
         return text("getPoolName").orElse("");
     }

@@ -79,7 +79,7 @@ public final class HostConnections implements Connections, AutoCloseable {
     @Override
     public <T> T use(Work<T> work) throws SQLException {
         Optional<Taken> own = takeOwn(false);
-        Taken taken = own.isPresent() ? own.get() : waits.measure(this::awaitConnection, this::describeWait);
+        Taken taken = own.isPresent() ? own.get() : borrow();
         LimitedConnection connection = taken.connection();
         if (taken.owner().isEmpty()) {
             return requests.run(connection, borrowed -> useBorrowed(borrowed, work), succeeded -> connection.close());
@@ -143,6 +143,14 @@ public final class HostConnections implements Connections, AutoCloseable {
             Thread.currentThread().interrupt();
             throw new SQLException("interrupted while waiting for a connection", e);
         }
+    }
+
+    /** A pool that has not started waits for the database, not for the application. */
+    private Taken borrow() throws SQLException {
+        boolean isUnstarted = derived.isEmpty()
+                && hikari.filter(type -> HikariPool.isUnstarted(source, type)).isPresent();
+        return waits.measure(
+                this::awaitConnection, () -> isUnstarted && derived.isEmpty() ? Optional.empty() : describeWait());
     }
 
     /** Waits for the pool, and for the connection beside it: the application may have taken the last idle one a moment ago. */

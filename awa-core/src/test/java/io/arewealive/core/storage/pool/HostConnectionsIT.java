@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -470,6 +471,19 @@ class HostConnectionsIT {
         assertEquals("s" + user, query(connections, "SELECT current_schema"));
         exhaust(target.get());
         assertEquals("s" + user, query(connections, "SELECT current_schema"));
+    }
+
+    @Test
+    void poolThatCannotStartIsNotExhausted() throws SQLException {
+        var isDown = new AtomicBoolean(true);
+        pool.setDataSource(driverWithOutage(isDown, new AtomicInteger()));
+        var connections = connections(pool, LONG);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThrows(SQLException.class, () -> query(connections, PID));
+        }
+        isDown.set(false);
+        query(connections, PID);
+        assertEquals(Optional.empty(), connections.problem());
     }
 
     @Test
