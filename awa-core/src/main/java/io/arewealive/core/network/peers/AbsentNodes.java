@@ -1,6 +1,7 @@
 package io.arewealive.core.network.peers;
 
 import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,6 +38,7 @@ final class AbsentNodes {
     /** Limited separately, because a client can claim any number of addresses, which must not displace those of members. */
     private final Set<PhysicalAddress> requesters = BoundedMap.set(MAX_REQUESTERS);
 
+    private final Map<NodeId, PhysicalAddress> latestAddresses = new BoundedMap<>(MAX_ENTRIES);
     private final long startNanos;
 
     /** When an address was last in a view, or the start of this node if it never was; and until when it is called. */
@@ -53,6 +55,15 @@ final class AbsentNodes {
         for (PhysicalAddress address : addresses) {
             members.remove(address); // the oldest entry is dropped first
             members.put(address, new Member(true, now, now + RETENTION.toNanos()));
+        }
+    }
+
+    /** Records where a member is, and forgets the address that it has left. That may be given to a node of another cluster. */
+    synchronized void located(NodeId node, PhysicalAddress address) {
+        PhysicalAddress former = latestAddresses.put(node, address);
+        if (former != null && !former.equals(address) && !latestAddresses.containsValue(former)) {
+            members.remove(former);
+            requesters.remove(former);
         }
     }
 

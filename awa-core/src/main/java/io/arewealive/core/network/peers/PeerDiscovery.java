@@ -235,6 +235,7 @@ public final class PeerDiscovery extends Discovery {
                 silentAddresses.responded(address);
 
                 addresses.add(address);
+                NodeAddress.of(member).ifPresent(each -> absentNodes.located(each.node(), address));
             }
         }
         absentNodes.seen(addresses);

@@ -2,8 +2,10 @@ package io.arewealive.core.network.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.node.NodeId;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.stack.IpAddress;
@@ -63,6 +65,24 @@ class AbsentNodesTest {
                         .mapToObj(i -> address(count - i))
                         .toList(),
                 nodes.toCall(address -> false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void forgetsTheFormerAddressOfAMovedNodeUnlessAnotherMemberHasHadItSince(boolean isTaken) {
+        var moved = new NodeId(new UUID(0, 1));
+        nodes.located(moved, address(1));
+        nodes.seen(List.of(address(1)));
+        nodes.requested(address(1));
+        if (isTaken) {
+            nodes.located(new NodeId(new UUID(0, 2)), address(1));
+        }
+        nodes.located(moved, address(2));
+
+        List<PhysicalAddress> expected = isTaken ? List.of(address(1)) : List.of();
+        assertEquals(
+                List.of(expected, expected, expected),
+                List.of(nodes.toCall(any -> false), nodes.formerMembers(), nodes.requesters()));
     }
 
     private static PhysicalAddress address(int number) {
