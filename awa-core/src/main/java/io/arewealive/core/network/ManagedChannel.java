@@ -30,6 +30,7 @@ import java.net.BindException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IllegalFormatException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -312,6 +313,11 @@ final class ManagedChannel implements FrameLink {
     private void joinView() {
         try {
             channel.join();
+        } catch (IllegalFormatException e) {
+            LOG.error(
+                    "node={} cannot join other nodes, because JGroups fails in a locale without the digits 0 to 9; start Java with -Duser.language.format=en",
+                    options.nodeName(),
+                    e);
         } catch (Exception e) {
             if (!closed) {
                 LOG.warn("node={} could not join: {}", options.nodeName(), e.toString());
