@@ -23,7 +23,7 @@ import org.junit.jupiter.api.function.Executable;
 /** Calls the real operations in a {@link Scenario}. */
 public record Operator(Scenario scenario) {
 
-    /** @param checks needed only to schedule checks */
+    /** Returns the context of operations. Only the scheduling of checks needs their service. */
     public OperationContext context(CheckService checks) {
         return new OperationContext(
                 scenario::status,

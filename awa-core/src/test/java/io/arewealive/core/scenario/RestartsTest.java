@@ -18,6 +18,7 @@ import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +62,11 @@ class RestartsTest {
         assertEquals(RESTART, cluster.takeCommands());
         assertEquals("", operator.queue());
         assertEquals("warning service-restarted service web", cluster.inbox.take());
+        assertEquals(
+                1,
+                cluster.events.stream()
+                        .filter(each -> each.severity() != Severity.INFO)
+                        .count());
         cluster.await(100, 115, cluster.inbox::hasMessages);
         assertEquals("ended service web", cluster.inbox.take());
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens on the nodes that do not run the package. */
 @Tag("R16")
@@ -136,11 +137,12 @@ class StandbyTest {
         assertEquals(fresh.hosts.subList(0, 1), fresh.running());
     }
 
-    @Test
-    void crashOfTheRegularRunDoesNotProveThatTheStatusIsLocal() {
+    @ParameterizedTest
+    @ValueSource(strings = {"25", "60"})
+    void crashOfTheRegularRunDoesNotProveThatTheStatusIsLocal(String pace) {
         var shared = new SimCluster(1, SimCluster.Fence.NONE);
         shared.hosts.forEach(host -> host.hasSharedStatus = true);
-        shared.define(Map.of("preferred_owner", "n1", "restarts", "1", "pace", "25"));
+        shared.define(Map.of("preferred_owner", "n1", "restarts", "1", "pace", pace));
         shared.run(10);
 
         shared.hosts.get(0).programRuns = false;

@@ -127,4 +127,16 @@ class ActionLedgerTest {
 
         assertTrue(openLedger().isDamaged());
     }
+
+    @Test
+    void shortCooldownEndsNoLongerOne() throws IOException {
+        var ledger = new ActionLedger(Optional.empty());
+        assertEquals(Optional.empty(), ledger.recordAction("rare", () -> Instant.EPOCH, Duration.ofHours(1)));
+        assertEquals(
+                Optional.empty(),
+                ledger.recordAction("frequent", () -> Instant.ofEpochSecond(60), Duration.ofSeconds(1)));
+        assertEquals(
+                Optional.of(Instant.EPOCH),
+                ledger.recordAction("rare", () -> Instant.ofEpochSecond(61), Duration.ofHours(1)));
+    }
 }

@@ -32,7 +32,11 @@ public record DeviceCheck(long dueNanos, boolean hasFailed, Optional<String> pro
         return nanos - dueNanos >= 0;
     }
 
-    /** @param rank the number of testing nodes that come before this one */
+    /**
+     * Returns the state after a test.
+     *
+     * @param rank the number of testing nodes that come before this one
+     */
     public DeviceCheck after(Optional<String> failure, long rank, long nanos) {
         return failure.isPresent() && !hasFailed
                 ? new DeviceCheck(nanos + (rank + 1) * TURN.toNanos(), true, problem)
