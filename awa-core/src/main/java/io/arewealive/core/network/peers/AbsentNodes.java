@@ -78,6 +78,13 @@ final class AbsentNodes {
         }
     }
 
+    /** Records that an address has left the node table, as when this node has started with an outdated one. */
+    synchronized void unconfigured(PhysicalAddress address) {
+        if (!wasSeen(address)) {
+            members.remove(address);
+        }
+    }
+
     /** Records the sender of a discovery request. */
     synchronized void requested(@Nullable PhysicalAddress address) {
         if (address != null) {

@@ -132,6 +132,11 @@ public final class PeerDiscovery extends Discovery {
         List<PeerAddress> former = peers;
         peers = List.copyOf(addresses);
         if (!former.equals(peers)) {
+            Set<PeerAddress> kept = Set.copyOf(addresses);
+            former.stream()
+                    .filter(peer -> !kept.contains(peer))
+                    .forEach(peer -> peer.literal()
+                            .ifPresent(address -> absentNodes.unconfigured(new IpAddress(address, peer.port()))));
             missingListener.run();
         }
     }

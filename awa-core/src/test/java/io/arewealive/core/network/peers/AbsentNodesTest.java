@@ -85,6 +85,16 @@ class AbsentNodesTest {
                 List.of(nodes.toCall(any -> false), nodes.formerMembers(), nodes.requesters()));
     }
 
+    @Test
+    void addressOfAnOutdatedTableIsCalledFurtherOnlyIfAMemberWasSeenThere() {
+        nodes.seen(List.of(address(1)));
+        for (PhysicalAddress each : List.of(address(1), address(2))) {
+            nodes.configured(each);
+            nodes.unconfigured(each);
+        }
+        assertEquals(List.of(address(1)), nodes.toCall(any -> false));
+    }
+
     private static PhysicalAddress address(int number) {
         return new IpAddress(InetAddress.getLoopbackAddress(), 7_800 + number);
     }
