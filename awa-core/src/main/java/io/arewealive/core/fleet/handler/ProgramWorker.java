@@ -37,6 +37,6 @@ public record ProgramWorker(WorkerSettings settings, NodeExec exec) implements W
             change.details().forEach(object::add);
             all.add(object);
         }
-        return json.createObjectBuilder().add("events", all).build().toString();
+        return json.createObjectBuilder().add("events", all).build() + "\n";
     }
 }
