@@ -5,6 +5,7 @@ import static io.arewealive.core.scenario.Daemon.WRONG;
 import static io.arewealive.core.scenario.Operator.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionOrder;
@@ -119,6 +120,19 @@ class RolesTest {
         }
         cluster.run(20);
         assertEquals(List.of(master), masters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, c", "true, a"})
+    void rollingRestartPromotesNoReplicaThatWasDownBeforeIt(boolean areBoth, String master) {
+        b.state = WRONG;
+        c.state = areBoth ? WRONG : UP;
+        cluster.run(15);
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertEquals(List.of(master), masters());
+        assertEquals("", operator.queue());
+        assertTrue(b.isUp());
     }
 
     @Test

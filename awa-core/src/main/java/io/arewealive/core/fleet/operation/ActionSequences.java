@@ -102,9 +102,9 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         return steps;
     }
 
-    /** Returns the first slave that can be promoted; one in maintenance only if there is no other. */
+    /** Returns the first slave that serves and can be promoted; one in maintenance only if there is no other. One that is down may lack data. */
     Optional<ServiceStatus> successorAmong(Stream<ServiceStatus> slaves) {
-        return slaves.filter(slave -> can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
+        return slaves.filter(slave -> isServing(slave) && can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
                 .min(Comparator.comparing(this::isInMaintenance).thenComparing(ServiceStatus::name));
     }
 
@@ -137,7 +137,7 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     /** Returns whether a service serves its clients, and no action is changing that. */
-    boolean isServing(ServiceStatus service) {
+    private boolean isServing(ServiceStatus service) {
         return page.state(Level.SERVICES.key(service.name()))
                 .filter(record -> record.responds() && record.code() == service.code())
                 .isPresent();

@@ -90,8 +90,7 @@ public record ServiceOperations(OperationContext context) {
                     String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
         }
         ServiceStatus slave = sequences
-                .successorAmong(selected.stream()
-                        .filter(service -> !ActionSequences.isMaster(service) && sequences.isServing(service)))
+                .successorAmong(selected.stream().filter(service -> !ActionSequences.isMaster(service)))
                 .orElseThrow(() -> new RejectedException("none of "
                         + selected.stream().map(ServiceStatus::name).collect(Collectors.joining(", "))
                         + " is a running slave that can be promoted; set awa.services."
