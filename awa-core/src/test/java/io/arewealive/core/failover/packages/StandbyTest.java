@@ -138,7 +138,7 @@ class StandbyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"25", "60"})
+    @ValueSource(strings = {"25", "34"})
     void crashOfTheRegularRunDoesNotProveThatTheStatusIsLocal(String pace) {
         var shared = new SimCluster(1, SimCluster.Fence.NONE);
         shared.hosts.forEach(host -> host.hasSharedStatus = true);
