@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  * @param took how long it ran
  * @param outcome how it ended
  * @param exitCode the exit code, if it ended by itself
- * @param out the end of its standard output, at most 16 KiB
- * @param err the end of its standard error, at most 16 KiB; if it was not started, the reason
+ * @param out the first line and the end of its standard output, at most 16 KiB
+ * @param err the first line and the end of its standard error, at most 16 KiB; if it was not started, the reason
  */
 public record Execution(
         long number,

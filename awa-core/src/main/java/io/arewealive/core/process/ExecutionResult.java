@@ -7,8 +7,8 @@ import java.util.OptionalInt;
  * The result of running a program.
  *
  * @param exitCode empty if the program had to be killed
- * @param out the end of its standard output
- * @param err the end of its standard error
+ * @param out the first line and the end of its standard output
+ * @param err the first line and the end of its standard error
  * @param took the duration of the run
  * @param survivors the number of processes that could not be killed
  */

@@ -8,14 +8,19 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps the end of a program's output, and reads and discards the rest, so that the program does not block. */
+/**
+ * Keeps the first line of a program's output, where plugins put their verdict, and its end, where errors appear. It reads and discards the rest, so
+ * that the program does not block.
+ */
 final class ProgramOutput {
 
-    static final int MAX_KEPT_BYTES = 16 * 1024;
+    private static final int MAX_KEPT_BYTES = 16 * 1024;
+    private static final int MAX_FIRST_LINE_BYTES = 1024;
 
     private final InputStream in;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final byte[] buffer = new byte[MAX_KEPT_BYTES];
+    private final byte[] beginning = new byte[MAX_FIRST_LINE_BYTES];
     private long total;
 
     ProgramOutput(InputStream in) {
@@ -37,6 +42,9 @@ final class ProgramOutput {
     }
 
     private synchronized void add(byte[] piece, int length) {
+        if (total < beginning.length) {
+            System.arraycopy(piece, 0, beginning, (int) total, Math.min(length, beginning.length - (int) total));
+        }
         for (int i = 0; i < length; i++) {
             buffer[(int) ((total + i) % MAX_KEPT_BYTES)] = piece[i];
         }
@@ -47,14 +55,25 @@ final class ProgramOutput {
         boolean unused = ended.await(most.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the end of the output, preceded by the number of omitted bytes. */
+    /** Returns the output. If it is too long, a line with the number of omitted bytes stands between its first line and its end. */
     synchronized String text() {
-        int length = (int) Math.min(total, MAX_KEPT_BYTES);
+        if (total <= MAX_KEPT_BYTES) {
+            return last((int) total);
+        }
+        String firstLine = new String(beginning, UTF_8)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .findFirst()
+                .orElse("");
+        int length = MAX_KEPT_BYTES - MAX_FIRST_LINE_BYTES;
+        return firstLine + "\n(" + (total - length) + " bytes before this)\n" + last(length);
+    }
+
+    private String last(int length) {
         byte[] last = new byte[length];
         for (int i = 0; i < length; i++) {
             last[i] = buffer[(int) ((total - length + i) % MAX_KEPT_BYTES)];
         }
-        String text = new String(last, UTF_8);
-        return total > MAX_KEPT_BYTES ? "(" + (total - MAX_KEPT_BYTES) + " bytes before this)\n" + text : text;
+        return new String(last, UTF_8);
     }
 }

@@ -1,7 +1,5 @@
 package io.arewealive.core.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,7 +16,6 @@ import java.util.function.LongSupplier;
 record RelayedOutput(Path directory) implements AutoCloseable {
 
     private static final long POLL_MILLIS = 2;
-    private static final int MAX_KEPT_BYTES = ProgramOutput.MAX_KEPT_BYTES;
 
     static RelayedOutput create() throws IOException {
         return new RelayedOutput(Files.createTempDirectory("awa-run"));
@@ -44,12 +41,11 @@ record RelayedOutput(Path directory) implements AutoCloseable {
         return read("2");
     }
 
-    /** Returns the end of the stored output. */
     private String read(String stream) throws IOException {
         try {
-            byte[] all = Files.readAllBytes(directory.resolve(stream + ".text"));
-            int from = Math.max(0, all.length - MAX_KEPT_BYTES);
-            return new String(all, from, all.length - from, UTF_8);
+            var output = new ProgramOutput(Files.newInputStream(directory.resolve(stream + ".text")));
+            output.read();
+            return output.text();
         } catch (NoSuchFileException e) {
             return ""; // nothing has been written yet
         }

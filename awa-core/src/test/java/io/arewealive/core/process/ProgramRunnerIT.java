@@ -193,15 +193,21 @@ class ProgramRunnerIT {
         assertTrue(ProcessHandle.of(pid).orElseThrow().destroyForcibly());
     }
 
-    @Test
-    void readsLongOutputAndKeepsItsEnd() throws Exception {
-        ExecutionResult ran =
-                runner.run(ProgramCall.of(List.of("/bin/sh", "-c", "seq 1 200000; echo end >&2"), MINUTE));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsFirstLineAndEndOfLongOutput(boolean mayLeaveProcesses) throws Exception {
+        ExecutionResult ran = runner.run(new ProgramCall(
+                List.of("/bin/sh", "-c", "echo; echo DISK CRITICAL; seq 1 200000; echo end >&2"),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                MINUTE,
+                mayLeaveProcesses));
 
         assertTrue(ran.isSuccessful());
-        assertTrue(
-                ran.out().startsWith("(1272511 bytes before this)\n"),
-                ran.out().lines().findFirst().orElse(""));
+        assertEquals(
+                List.of("DISK CRITICAL", "(1273550 bytes before this)"),
+                ran.out().lines().limit(2).toList());
         assertTrue(ran.out().endsWith("\n200000\n"));
         assertEquals("end\n", ran.err());
     }
