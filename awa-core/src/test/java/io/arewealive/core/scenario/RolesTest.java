@@ -123,10 +123,40 @@ class RolesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rollingRestartLeavesTheOnlyServingMemberOfAGroupAlone(boolean areStopped) {
+        if (areStopped) {
+            operator.act(ActionType.STOP, "b");
+            operator.act(ActionType.STOP, "c");
+        } else {
+            b.state = WRONG;
+            c.state = WRONG;
+        }
+        cluster.run(15);
+        cluster.takeCommands();
+        assertRejected(
+                "none of b, c is running",
+                () -> operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT));
+
+        operator.services().rollingRestart(operator.select("a"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertEquals("n1 stop a, n1 start a", cluster.takeCommands());
+    }
+
+    @Test
+    void rollingRestartNeedsNoSuccessorInAGroupWithFixedRoles() {
+        b.with(it -> it.commands.remove("promote")).on(cluster.n2);
+        c.with(it -> it.commands.remove("promote")).on(cluster.n3);
+        cluster.run(5);
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertEquals("n2 stop b, n2 start b, n3 stop c, n3 start c, n1 stop a, n1 start a", cluster.takeCommands());
+    }
+
+    @ParameterizedTest
     @CsvSource({"false, c", "true, a"})
-    void rollingRestartPromotesNoReplicaThatWasDownBeforeIt(boolean areBoth, String master) {
-        b.state = WRONG;
-        c.state = areBoth ? WRONG : UP;
+    void rollingRestartPromotesNoReplicaThatWasDownBeforeIt(boolean areAll, String master) {
+        (areAll ? List.of(a, b, c) : List.of(b)).forEach(each -> each.state = WRONG);
         cluster.run(15);
         operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
         cluster.run(20);

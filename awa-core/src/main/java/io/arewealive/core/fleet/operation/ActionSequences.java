@@ -9,6 +9,7 @@ import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceInfo;
+import io.arewealive.core.records.RejectedException;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
@@ -93,13 +94,31 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         List<ActionRequest> steps = new ArrayList<>();
         slaves.forEach(slave -> restart(slave, steps));
         services.stream().filter(ActionSequences::isMaster).forEach(master -> {
-            successorAmong(slaves.stream()
-                            .filter(slave -> slave.kind().equals(master.kind())
-                                    && slave.cluster().equals(master.cluster())))
-                    .ifPresent(slave -> addSwitch(master, slave, steps));
+            List<ServiceStatus> candidates = selected.stream()
+                    .filter(each -> !isMaster(each)
+                            && each.kind().equals(master.kind())
+                            && each.cluster().equals(master.cluster()))
+                    .toList();
+            successorAmong(candidates.stream().filter(slaves::contains))
+                    .ifPresentOrElse(
+                            slave -> addSwitch(master, slave, steps),
+                            () -> requireNoSuccessorExpected(master, candidates));
             restart(master, steps);
         });
         return steps;
+    }
+
+    /** A group that can change its roles expects a rolling restart to keep a master, and its slaves would copy one that has lost its data. */
+    private void requireNoSuccessorExpected(ServiceStatus master, List<ServiceStatus> slaves) {
+        List<String> promotable = slaves.stream()
+                .map(ServiceStatus::name)
+                .filter(name -> can(Level.SERVICES, ActionType.PROMOTE, name))
+                .toList();
+        if (!promotable.isEmpty() && isServing(master)) {
+            throw new RejectedException(
+                    "none of " + String.join(", ", promotable) + " is running, so no slave can replace the master "
+                            + master.name() + "; start one and let it catch up, or use restart to accept an outage");
+        }
     }
 
     /** Returns the first slave that serves and can be promoted; one in maintenance only if there is no other. One that is down may lack data. */
