@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /** A web server on loopback that keeps the alerts that it has accepted. */
@@ -18,6 +20,7 @@ public final class WebhookServer implements AutoCloseable {
     private final HttpServer server;
     private final List<String> bodies = new CopyOnWriteArrayList<>();
     private volatile int status = ACCEPTED;
+    private volatile Duration latency = Duration.ZERO;
 
     public WebhookServer() {
         try {
@@ -31,6 +34,7 @@ public final class WebhookServer implements AutoCloseable {
             if (answer == ACCEPTED) {
                 bodies.add(body);
             }
+            LockSupport.parkNanos(latency.toNanos());
             exchange.sendResponseHeaders(answer, -1);
             exchange.close();
         });
@@ -46,7 +50,11 @@ public final class WebhookServer implements AutoCloseable {
     }
 
     public void setFailing(boolean fails) {
-        status = fails ? 503 : ACCEPTED;
+        answerWith(fails ? 503 : ACCEPTED);
+    }
+
+    public void setLatency(Duration time) {
+        latency = time;
     }
 
     /** Returns state, code and subject of each message. */

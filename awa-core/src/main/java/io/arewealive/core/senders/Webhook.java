@@ -7,10 +7,11 @@ import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
 
 /** A URL that accepts JSON by POST. */
 public final class Webhook {
-    private static final int TIMEOUT_MILLIS = 4_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
 
     private final URI url;
 
@@ -32,10 +33,10 @@ public final class Webhook {
     }
 
     /** Returns normally only if the server has accepted the request. */
-    public void post(String json) throws IOException {
+    public void post(String json, Duration responseTimeout) throws IOException {
         var connection = (HttpURLConnection) url.toURL().openConnection();
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+        connection.setReadTimeout(Math.toIntExact(responseTimeout.toMillis()));
         connection.setRequestMethod("POST");
         connection.setRequestProperty("Content-Type", "application/json");
         connection.setRequestProperty("Connection", "close"); // otherwise a thread waits for the next request

@@ -10,11 +10,15 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.spi.JsonProvider;
 import java.io.IOException;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Sends each message as one JSON object. */
 final class WebhookChannel implements Channel {
+    /** A slow server has the message although the attempt fails, so this waits almost until the next node would send. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(12);
+
     private final Webhook webhook;
 
     WebhookChannel(Webhook webhook) {
@@ -24,7 +28,7 @@ final class WebhookChannel implements Channel {
     @Override
     public Receiver.Result send(Message message) {
         try {
-            webhook.post(json(message));
+            webhook.post(json(message), RESPONSE_TIMEOUT);
             return new Receiver.Result(true, Optional.empty());
         } catch (UnknownHostException e) {
             return new Receiver.Result(false, Optional.of("unknown host " + FailureText.firstLine(e)));

@@ -9,12 +9,15 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
+import java.time.Duration;
 
 /**
  * Reports the leader to a web server, as JSON by POST: {@code leadership}, {@code node}, {@code leads}, {@code token}, {@code since},
  * {@code before} and {@code why}. A request without a successful response is repeated, so a receiver may get the same message twice.
  */
 public final class WebhookDriver implements Driver {
+
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
     private final Webhook webhook;
 
@@ -63,7 +66,7 @@ public final class WebhookDriver implements Driver {
                 .add("token", takeover.token())
                 .add("since", takeover.since().toString());
         takeover.before().ifPresentOrElse(before -> body.add("before", before), () -> body.addNull("before"));
-        webhook.post(body.add("why", why).build().toString());
+        webhook.post(body.add("why", why).build().toString(), RESPONSE_TIMEOUT);
     }
 
     private static String text(Takeover takeover, boolean leads) {

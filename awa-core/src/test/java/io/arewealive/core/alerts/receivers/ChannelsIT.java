@@ -28,6 +28,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -194,6 +195,15 @@ class ChannelsIT {
             assertEquals(
                     isDelivered ? DELIVERED : new Result(false, Optional.of("127.0.0.1 answered " + status)),
                     channel.send(message("a", true)));
+        }
+    }
+
+    @Test
+    void slowWebhookCountsAsDelivered() {
+        try (var server = new WebhookServer()) {
+            server.setLatency(Duration.ofMillis(4500));
+            var channel = new WebhookChannel(Webhook.of(new ReceiverSettings("ops", Map.of("url", server.url()))));
+            assertEquals(DELIVERED, channel.send(message("a", true)));
         }
     }
 
