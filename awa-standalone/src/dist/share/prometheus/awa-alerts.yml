@@ -20,6 +20,9 @@ groups:
       # keeps it firing meanwhile. keep_firing_for would need Prometheus 2.42, and would delay real recoveries.
       - record: awa:unknown
         expr: count by (namespace, cluster) (max_over_time(awa_quorum[10m])) unless on (namespace, cluster) awa_quorum == 1
+      # The same for one target and the alerts about it. They end at once if service discovery removes the target.
+      - record: awa:target:unknown
+        expr: up == 0 and on (job, instance) max_over_time(awa_quorum[10m])
       # If all nodes that are online can be scraped, the cluster knows whether this one is missed.
       - alert: AwaTargetDown
         expr: >-
@@ -38,6 +41,7 @@ groups:
           count by (job, instance, namespace, cluster, expected_cluster) (awa_quorum{expected_cluster!=""})
           unless on (job, instance, expected_cluster)
           label_replace(count by (job, instance, cluster) (awa_quorum), "expected_cluster", "$1", "cluster", "(.*)")
+          or count without (alertname, alertstate, severity) (ALERTS{alertname="AwaWrongCluster", alertstate="firing"}) and on (job, instance) awa:target:unknown
         for: 1m
         labels:
           severity: warning
@@ -65,13 +69,16 @@ groups:
           awa_quorum == 0 and on (namespace, cluster) awa_quorum == 1
           unless on (namespace, cluster) awa:problem:muted{code="no-quorum"}
           unless on (namespace, cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
+          or count without (alertname, alertstate, severity) (ALERTS{alertname="AwaNodeIsolated", alertstate="firing"}) and on (job, instance) awa:target:unknown
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: '{{ or $labels.viewer $labels.instance }} is cut off from the rest of {{ $labels.cluster }}.'
       - alert: AwaNodeBlocked
-        expr: awa_status_age_seconds >= 5
+        expr: >-
+          awa_status_age_seconds >= 5
+          or count without (alertname, alertstate, severity) (ALERTS{alertname="AwaNodeBlocked", alertstate="firing"}) and on (job, instance) awa:target:unknown
         for: 30s
         labels:
           severity: critical
@@ -186,7 +193,9 @@ groups:
         annotations:
           summary: 'The check {{ $labels.name }} fails on {{ $labels.node }}.'
       - alert: AwaDiskFailed
-        expr: awa_log_disk_failed == 1 unless on (namespace, cluster) awa:problem:muted{code="log-not-writable"}
+        expr: >-
+          awa_log_disk_failed == 1 unless on (namespace, cluster) awa:problem:muted{code="log-not-writable"}
+          or count without (alertname, alertstate, severity) (ALERTS{alertname="AwaDiskFailed", alertstate="firing"}) and on (job, instance) awa:target:unknown
         for: 30s
         labels:
           severity: critical
@@ -196,6 +205,7 @@ groups:
         expr: >-
           awa_disk_available_bytes / awa_disk_size_bytes < 0.05
           unless on (namespace, cluster, viewer) label_replace(awa_node_maintenance == 1, "viewer", "$1", "node", "(.*)")
+          or count without (alertname, alertstate, severity) (ALERTS{alertname="AwaDiskAlmostFull", alertstate="firing"}) and on (job, instance) awa:target:unknown
         for: 5m
         labels:
           severity: warning

@@ -356,3 +356,22 @@ tests:
         eval_time: 25m
         exp_samples:
           - {labels: '{alertname="AwaClusterAbsent"}', value: 4}
+  - name: a failed scrape ends no alert about its target, but the removal of the target does
+    interval: 1m
+    input_series:
+      - {series: 'up{instance="a"}', values: '1+0x8 0+0x20'}
+      - {series: 'awa_quorum{cluster="c",instance="a",expected_cluster="shop"}', values: '0+0x8 stale'}
+      - {series: 'awa_status_age_seconds{cluster="c",instance="a"}', values: '9+0x8 stale'}
+      - {series: 'awa_log_disk_failed{cluster="c",instance="a"}', values: '1+0x8 stale'}
+      - {series: 'awa_disk_available_bytes{cluster="c",instance="a"}', values: '1+0x8 stale'}
+      - {series: 'awa_disk_size_bytes{cluster="c",instance="a"}', values: '100+0x8 stale'}
+      - {series: 'awa_quorum{cluster="c",instance="b"}', values: '1+0x30'}
+      - {series: 'up{instance="removed"}', values: '1+0x8 stale'}
+      - {series: 'awa_quorum{cluster="c",instance="removed"}', values: '0+0x8 stale'}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{instance="a"}', value: 5}
+      - expr: ALERTS
+        eval_time: 25m
