@@ -72,6 +72,7 @@ final class AllProblems {
     private static ClusterStatus status(String mode, ClusterStatus empty, ClusterStatus full) {
         return switch (mode) {
             case "empty" -> current(empty, true);
+            case "two-jobs" -> current(full, true, failure("job-failed"), failure("job-lost"));
             case "not-joined" -> current(empty, false, problem(ProblemCode.NOT_JOINED, Severity.WARNING));
             case "no-quorum" ->
                 current(
@@ -100,6 +101,10 @@ final class AllProblems {
                 .with(status, Map.of("takenAt", Instant.now(), "quorum", quorum, "synced", quorum))
                 .with(status.nodes(), List.of(problems))
                 .with(status.sections());
+    }
+
+    private static Problem failure(String job) {
+        return new Problem(ProblemCode.JOB_FAILED, Severity.WARNING, "schedule " + job, "no rows", "mend it");
     }
 
     private static Problem problem(ProblemCode code, Severity severity) {

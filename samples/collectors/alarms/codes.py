@@ -67,6 +67,10 @@ check_all("warning")
 check_second_host()
 show("info")
 check_silent("for information, as during maintenance")
+show("two-jobs")
+for kind in TEMPLATES:
+    assert len(open_problems(kind)) == 2, (kind, open_problems(kind))
+print("one alarm for each of two jobs with the same code")
 show("critical")
 check_all("critical")
 

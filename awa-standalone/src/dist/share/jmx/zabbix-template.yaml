@@ -40,16 +40,19 @@ zabbix_export:
                     if (code === 'node-behind' && bean.Synced !== 'true') return ['synced'];
                     var isOwn = subject === bean.Viewer || LOCAL.indexOf(code) >= 0 || (code === 'package-not-stopped' && bean.Quorum !== 'true');
                     if ('{$AWA.PROBLEMS}' === 'own' && !isOwn) return [];
+                    if (bean.subjects.indexOf(subject) >= 0) return ['subject ' + subject];
                     return ['code ' + (code === 'node-offline' ? 'instance-lost' : code)]; // its code a few seconds later
                   }
 
-                  var beans = {}, lines = [], codes = [], count = 0, expected = '{$AWA.CLUSTER}', others = [];
+                  var beans = {}, lines = [], codes = [], subjects = [], count = 0, expected = '{$AWA.CLUSTER}', others = [];
                   JSON.parse(value).forEach(function (attribute) {
                     (beans[attribute.object] = beans[attribute.object] || {})[attribute.name] = attribute.value;
                   });
                   Object.keys(beans).forEach(function (name) {
                     var bean = beans[name], hasQuorum = bean.Quorum === 'true', alarms = {}, causes = [], inMaintenance = false;
                     if (expected && bean.Name !== expected) return others.push(bean.Name); // it neither raises nor ends alarms
+                    bean.subjects = bean.Subjects ? bean.Subjects.split('\n') : [];
+                    bean.subjects.forEach(function (subject) { subjects.push({'{#CLUSTER}': bean.Name, '{#SUBJECT}': subject}); });
                     bean.Report.split('\n').forEach(function (line) {
                       var fields = line.split('\t'), code = fields[0], severity = fields[1], subject = fields[2];
                       if (!severity) codes.push({'{#CLUSTER}': bean.Name, '{#CODE}': code});
@@ -68,7 +71,8 @@ zabbix_export:
                   if (lines.length) lines.push('expected=ok');
                   else if (others.length) lines.push('expected=the cluster ' + others.join(', ') + ' answers, not ' + expected);
                   // An earlier version has no such bean. Its triggers then follow the states alone.
-                  return lines.length ? lines.concat('count=' + count, 'codes=' + JSON.stringify(codes)).join('\n') : 'no bean=unknown\ncount=0\ncodes=[]';
+                  if (!lines.length) lines.push('no bean=unknown');
+                  return lines.concat('count=' + count, 'codes=' + JSON.stringify(codes), 'subjects=' + JSON.stringify(subjects)).join('\n');
         - uuid: 5b349e63069540a38d98d6394c954cac
           name: 'AWA: alarm of another cluster'
           type: DEPENDENT
@@ -182,6 +186,58 @@ zabbix_export:
                   opdata: '{ITEM.LASTVALUE1}'
                   priority: HIGH
                   description: 'The manual explains it: troubleshooting.md#{#CODE}'
+        - uuid: daba70a048524f349fb5ac9ee0e9518c
+          name: 'AWA: jobs, packages and services'
+          type: DEPENDENT
+          key: awa.subject.discovery
+          delay: '0'
+          lifetime: 30d
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^subjects=(.*)'
+                - \1
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+          item_prototypes:
+            - uuid: 21cfa76a27a445e28a4417577ea869ad
+              name: 'Cluster {#CLUSTER} alarm of {#SUBJECT}'
+              type: DEPENDENT
+              key: 'awa.subject.alarm[{#CLUSTER},{#SUBJECT}]'
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:{#CLUSTER} subject {#SUBJECT}|{#CLUSTER} \*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+              trigger_prototypes:
+                - uuid: e4ce1574b01d455e9c4b008fc76ea678
+                  expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^warning")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^warning")=0'
+                  name: 'Cluster {#CLUSTER}: warning of {#SUBJECT}'
+                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: WARNING
+                  description: 'The manual explains the code in brackets: troubleshooting.md'
+                - uuid: 07417ae5a9304ae6aff51e4ab51f073f
+                  expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^critical")=2'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^critical")=0'
+                  name: 'Cluster {#CLUSTER}: critical problem of {#SUBJECT}'
+                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
+                  opdata: '{ITEM.LASTVALUE1}'
+                  priority: HIGH
+                  description: 'The manual explains the code in brackets: troubleshooting.md'
         - uuid: 5859e5c68887497092e3d17e91d088ed
           name: 'Clusters'
           type: JMX

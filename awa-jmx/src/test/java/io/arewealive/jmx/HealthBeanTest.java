@@ -7,6 +7,7 @@ import io.arewealive.jmx.bean.Beans;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.fake.FakeAwa;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,14 @@ class HealthBeanTest {
             for (var attribute : server.getMBeanInfo(name()).getAttributes()) {
                 assertEquals("java.lang", read(attribute.getName()).getClass().getPackageName(), attribute.getName());
             }
+        }
+    }
+
+    @Test
+    void listsSubjectsBeforeTheyHaveAProblem() throws Exception {
+        awa.updateStatus(Examples::addTo);
+        try (var beans = Beans.open(awa, server, 10, Thread::new)) {
+            assertEquals("package db\nservice shop\nschedule nightly", read("Subjects"));
         }
     }
 

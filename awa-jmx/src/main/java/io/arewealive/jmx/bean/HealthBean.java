@@ -1,12 +1,15 @@
 package io.arewealive.jmx.bean;
 
 import io.arewealive.Awa;
+import io.arewealive.internal.SubjectKind;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.OpenBean;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Health;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Section;
+import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
 import io.arewealive.status.Summary;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
 
 /** The MBean for a first look and for simple monitoring plugins: only numbers, flags and texts, under a name that outlasts deployments. */
 final class HealthBean {
+    private static final int MAX_SUBJECTS = 1000;
     private static final Pattern SEPARATORS = Pattern.compile("[\\t\\r\\n]");
 
     private HealthBean() {}
@@ -63,6 +67,11 @@ final class HealthBean {
                         "For collectors: a line for each problem, with code, severity, subject, message and remedy, separated by tabs."
                                 + " Each code that this version knows follows on a line of its own.",
                         HealthBean::report))
+                .attribute(Field.text(
+                        "subjects",
+                        "For collectors: the subjects of up to " + MAX_SUBJECTS
+                                + " packages, services and jobs, one on each line, whether they have a problem or not.",
+                        HealthBean::subjects))
                 .operations(WriteOperations.operations(
                         awa,
                         "dismissLostInstances",
@@ -101,6 +110,17 @@ final class HealthBean {
         return Stream.concat(
                         status.problems().stream().map(HealthBean::line),
                         Stream.of(ProblemCode.values()).map(ProblemCode::word))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String subjects(ClusterStatus status) {
+        Sections sections = status.sections();
+        return Stream.of(
+                        sections.of(Section.PACKAGES).stream().map(each -> SubjectKind.PACKAGE.of(each.name())),
+                        sections.of(Section.SERVICES).stream().map(each -> SubjectKind.SERVICE.of(each.name())),
+                        sections.of(Section.JOBS).stream().map(each -> SubjectKind.JOB.of(each.name())))
+                .flatMap(Function.identity())
+                .limit(MAX_SUBJECTS)
                 .collect(Collectors.joining("\n"));
     }
 
