@@ -164,6 +164,7 @@ class SecondFaultIT {
         assertEquals(1, events("critical.*double runs on db-[12], and may also run on db-3"));
         disk.clear("stop-fails");
         disk.awaitState(operator, "running on db-[12]");
+        assertTrue(operator.awa("status").out().contains("it may have run on db-3 and on another node"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.lock.OrphanedLocks;
 import io.arewealive.core.failover.packages.ColocatedPackages;
 import io.arewealive.core.failover.packages.PackageProblems;
+import io.arewealive.core.failover.packages.RecentOverlaps;
 import io.arewealive.core.failover.packages.rules.PackageSection;
 import io.arewealive.core.fleet.handler.WorkerProgress;
 import io.arewealive.core.fleet.registry.ServiceProblems;
@@ -292,6 +293,11 @@ public final class StatusAssembler {
             RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
         added.addAll(PackageProblems.of(packages, now, status, wording(status)));
+        added.addAll(RecentOverlaps.of(
+                packages,
+                snapshots.latest().clusterEvents(),
+                added,
+                wall.get().plusMillis(MajorityClock.offsetMillis(status))));
         return packages;
     }
 

@@ -163,6 +163,44 @@ class PackageScenariosTest {
         assertEquals(List.of(), alerts());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void secondRunStaysAProblemForTenMinutes(boolean isByHand) {
+        begin(Fence.NONE, "stop");
+        if (isByHand) {
+            cluster.run(60);
+            cluster.hosts.get(1).startByHand();
+            cluster.change(PackageChange.move(NAME, "n3"));
+        } else {
+            holder.freeze(30);
+        }
+        cluster.run(590);
+
+        assertShown("running on n[23]");
+        assertEquals(
+                List.of("it may have run on " + (isByHand ? "n2" : "n1") + " and on another node at the same time"),
+                cluster.recentOverlaps().stream().map(Problem::message).toList());
+        cluster.run(50);
+        assertEquals(List.of(), cluster.recentOverlaps());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takeoverAfterATimelyStopOrAPowerFailureIsNoSecondRun(boolean isCut) {
+        begin(Fence.NONE, "stop");
+        if (isCut) {
+            holder.cut(30);
+        } else {
+            holder.powerOff();
+            cluster.run(30);
+            holder.startServer();
+        }
+        cluster.run(60);
+
+        assertShown("running on n[23]");
+        assertEquals(List.of(), cluster.recentOverlaps());
+    }
+
     @Test
     void failedStopBehindAPartitionIsCriticalOnEachNodeThatKnows() {
         begin(Fence.NONE, "stop");
@@ -179,6 +217,7 @@ class PackageScenariosTest {
 
         assertShown("degraded on n[23]");
         assertLinesMatch(List.of("it runs on n[23], and may also run on n1: .*"), cluster.criticalProblems());
+        assertEquals(List.of(), cluster.recentOverlaps());
         assertLinesMatch(List.of("db runs on n[23], and may also run on n1: .*"), alerts());
     }
 

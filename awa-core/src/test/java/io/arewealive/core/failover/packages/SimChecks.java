@@ -16,6 +16,8 @@ final class SimChecks {
     /** How long status and alerts may lag behind the truth. */
     private static final long LAG = 30 * SECOND;
 
+    private static final int HOLD_SECONDS = 5;
+
     /** A run of the program on a host, and what may excuse a second one. */
     private static final class ProgramRun {
         private long sinceNanos;
@@ -36,6 +38,10 @@ final class SimChecks {
     private final Map<SimHost, ProgramRun> runs = new HashMap<>();
     private final List<Overlap> overlaps = new ArrayList<>();
     private final Map<String, Long> lastTrue = new HashMap<>();
+    private int criticalSeconds;
+
+    /** When a critical problem had last outlasted the hold of its alert. An event alone reaches neither receivers nor consoles that poll. */
+    private long lastAlertNanos = -1;
 
     SimChecks(SimCluster cluster) {
         this.cluster = cluster;
@@ -123,6 +129,7 @@ final class SimChecks {
         cluster.running().forEach(host -> checkRecord(host, presences.get(host.id)));
         if (cluster.now % SECOND == 0) {
             checkStatus();
+            followAlerts();
             overlaps.forEach(this::checkAlert);
         }
     }
@@ -172,6 +179,17 @@ final class SimChecks {
         require(cluster.now - lastTrue.getOrDefault(message, 0L) < LAG, message);
     }
 
+    private void followAlerts() {
+        boolean isCritical = !overlaps.isEmpty()
+                && cluster.hasQuorum()
+                && !(cluster.criticalProblems().isEmpty()
+                        && cluster.recentOverlaps().isEmpty());
+        criticalSeconds = isCritical ? criticalSeconds + 1 : 0;
+        if (criticalSeconds > HOLD_SECONDS) {
+            lastAlertNanos = cluster.now;
+        }
+    }
+
     /** The server of the other host must have survived to tell of it. */
     private void checkAlert(Overlap overlap) {
         boolean isKnown = !overlap.run().isByHand
@@ -183,7 +201,8 @@ final class SimChecks {
                         || cluster.alerts.stream()
                                 .anyMatch(alert -> alert.nanos() >= overlap.nanos() - 2 * SECOND
                                         && alert.event().severity() == Severity.CRITICAL),
-                "silent: it ran on two nodes without an alert");
+                "silent: it ran on two nodes without a critical event");
+        require(!isKnown || lastAlertNanos >= overlap.nanos(), "silent: it ran on two nodes without an alert");
     }
 
     int overlaps() {

@@ -16,6 +16,8 @@ import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Wording;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.KvChange;
@@ -214,6 +216,22 @@ final class SimCluster {
 
     List<Problem> problems() {
         return PackageProblems.of(List.of(shown()), records(), view().status(), Wording.COMMANDS);
+    }
+
+    /** Returns the problems that the status derives from events. */
+    List<Problem> recentOverlaps() {
+        List<Event> events = alerts.stream()
+                .map(each -> new Event(
+                        EventStream.CLUSTER,
+                        0,
+                        Instant.EPOCH.plusNanos(each.nanos()),
+                        each.event().type(),
+                        each.event().severity(),
+                        each.event().subject(),
+                        each.event().message(),
+                        each.event().details()))
+                .toList();
+        return RecentOverlaps.of(List.of(shown()), events, problems(), Instant.EPOCH.plusNanos(now));
     }
 
     List<ProblemCode> alarms() {

@@ -4,19 +4,24 @@ import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.Severity;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** The events for changes of a {@link Presence}. Their details give the state of the whole package, from which its history is derived. */
 public record PresenceEvents(PackageView view, Presence presence) {
 
+    /** The detail that names a node on which the package may have run beside another one. */
+    public static final String SECOND_RUN = "secondRun";
+
     ClusterEventDraft problem() {
         String where = holder().map(holder -> " runs on " + holder + ", and may also run on ")
                 .orElse(" is blocked on ");
-        return event(
+        ClusterEventDraft event = event(
                 Severity.CRITICAL,
                 holder().isPresent() ? PackageState.DEGRADED : PackageState.BLOCKED,
                 where + node() + ": " + presence.problem().orElseThrow());
+        return holder().isPresent() && presence.isStray() ? asSecondRun(event) : event;
     }
 
     ClusterEventDraft found() {
@@ -28,8 +33,14 @@ public record PresenceEvents(PackageView view, Presence presence) {
     }
 
     public ClusterEventDraft stoppedLate() {
-        return event(
-                Severity.CRITICAL, state(), " was stopped too late on " + node() + ", and may have run on two nodes");
+        return asSecondRun(event(
+                Severity.CRITICAL, state(), " was stopped too late on " + node() + ", and may have run on two nodes"));
+    }
+
+    private ClusterEventDraft asSecondRun(ClusterEventDraft event) {
+        Map<String, String> details = new LinkedHashMap<>(event.details());
+        details.put(SECOND_RUN, node());
+        return new ClusterEventDraft(event.type(), event.severity(), event.subject(), event.message(), details);
     }
 
     /**
