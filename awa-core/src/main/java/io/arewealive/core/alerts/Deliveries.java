@@ -1,11 +1,13 @@
 package io.arewealive.core.alerts;
 
+import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertBacklog;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.alerts.rules.Backlog;
 import io.arewealive.core.alerts.rules.DirectAlerts;
 import io.arewealive.core.alerts.rules.EventBacklog;
+import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.Position;
 import io.arewealive.core.alerts.rules.ReceiverState;
 import io.arewealive.core.consensus.step.NodeSnapshot;
@@ -61,12 +63,27 @@ final class Deliveries {
                             records.flatMap(each -> stored(receiver, snapshot, each, before.size())),
                             nanos(),
                             context.clusterTime())
-                    .ifPresent(notice -> receiver.send(notice, result -> {
+                    .ifPresent(notice -> receiver.send(withAllOpen(notice, receiver), result -> {
                         results.add(() -> sent(state, result));
                         wake.run();
                     }));
             records.ifPresent(each -> storePosition(receiver, state, snapshot, each));
         }
+    }
+
+    /** A summary replaces all that its receiver knows, so one of direct alerts also lists the stored ones, as this node last saw them. */
+    private Notice withAllOpen(Notice notice, Receiver receiver) {
+        if (!(notice instanceof Notice.Summary summary) || receiver.events().isPresent()) {
+            return notice;
+        }
+        List<Alert> open = Stream.of(
+                        summary.open(),
+                        AlertRecords.log(context.records().snapshot()).open())
+                .flatMap(List::stream)
+                .filter(each -> each.report().severity().compareTo(receiver.minimum()) >= 0)
+                .distinct()
+                .toList();
+        return new Notice.Summary(summary.id(), summary.time(), summary.transitions(), open, summary.isComplete());
     }
 
     private static RecordType<Position> positions(Receiver receiver) {

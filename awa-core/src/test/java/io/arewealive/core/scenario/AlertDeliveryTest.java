@@ -189,6 +189,20 @@ class AlertDeliveryTest {
     }
 
     @Test
+    void summaryOfLostQuorumsKeepsTheOtherAlertsOpen() {
+        raise(1);
+        inbox.take();
+        inbox.unreachableFrom.addAll(ALL);
+        for (int change = 0; change < 6; change++) {
+            cluster.lacksQuorum = change % 2 == 0;
+            cluster.run(10);
+        }
+        inbox.unreachableFrom.clear();
+        cluster.run(35);
+        assertEquals("1 open after 6 changes", inbox.take());
+    }
+
+    @Test
     void restoreIsOneSummaryEvenIfNothingIsOpen() {
         cluster.epoch++;
         cluster.run(60);
