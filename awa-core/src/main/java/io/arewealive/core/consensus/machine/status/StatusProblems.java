@@ -302,7 +302,7 @@ public final class StatusProblems {
                     node.name(),
                     "flapping: " + Flapping.START_THRESHOLD + " state changes within " + Flapping.WINDOW.toMinutes()
                             + " minutes",
-                    "check its log, and memory, load and network of its host; it causes no further alerts until it has"
+                    "check its log, and memory, load and network of its host; short losses cause no further alerts until it has"
                             + " been stable for " + Flapping.WINDOW.toMinutes() + " minutes"));
         }
     }
