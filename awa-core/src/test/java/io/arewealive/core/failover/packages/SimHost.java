@@ -5,6 +5,8 @@ import static io.arewealive.core.failover.packages.SimCluster.TICK;
 
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.failover.packages.records.HostFacts;
+import io.arewealive.core.failover.packages.rules.PackageDecision;
+import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -63,6 +65,7 @@ final class SimHost {
     final Map<Word, Behavior> behaviors = new EnumMap<>(Word.class);
     final List<SimSupervisor> supervisors = new ArrayList<>();
     final List<Long> incarnations = new ArrayList<>();
+    final List<PackageDecision> decisions = new ArrayList<>();
     final SimWatchdog watchdog = new SimWatchdog(this);
     String name;
     Optional<SimServer> server = Optional.empty();
@@ -71,6 +74,9 @@ final class SimHost {
 
     /** Whether a closing server stays, because another package stops slowly. */
     boolean stopsOtherPackage;
+
+    /** What its status command reports during a run, whatever the program does. */
+    Optional<ResourceState> reportedState = Optional.empty();
 
     /** Whether its status command also sees the program on other hosts. */
     boolean hasSharedStatus;

@@ -206,6 +206,7 @@ class SimServer implements LocalNode {
     }
 
     private void execute(PackageDecision decision) {
+        host.decisions.add(decision);
         if (decision instanceof PackageDecision.Write write) {
             send(write.change().firstTransaction(), machine::written);
         } else if (decision instanceof PackageDecision.Enter enter) {
@@ -265,7 +266,12 @@ class SimServer implements LocalNode {
                 machine.returned(search.number(), StatusPhase.SEARCH.resultOf(state));
             });
         } else if (request instanceof PackageDecision.Check) {
-            return host.call(Word.STATUS, definition.status(), works -> answer(request, works && host.seesProgram()));
+            return host.call(
+                    Word.STATUS,
+                    definition.status(),
+                    works -> host.reportedState.ifPresentOrElse(
+                            state -> machine.returned(request.number(), StatusPhase.CHECK.resultOf(state)),
+                            () -> answer(request, works && host.seesProgram())));
         } else if (request instanceof PackageDecision.StopStray stop) {
             return host.callStop(stop.timeout(), isStopped -> answer(request, isStopped));
         } else if (request instanceof PackageDecision.Detach) {
