@@ -93,6 +93,16 @@ class AutoConfigurationIT {
     }
 
     @Test
+    void clusterNameKeepsWhatTellsApplicationsApart() {
+        String name = "Shop_v1.2-" + "x".repeat(54);
+        assertEquals(
+                name,
+                setting(
+                        applications.start(List.of(), "awa.first=true", "spring.application.name=(" + name + "y)"),
+                        "awa.cluster"));
+    }
+
+    @Test
     void propertyOverridesTheNameOfTheApplication() {
         var context =
                 applications.start(List.of(), "awa.first=true", "spring.application.name=shop", "awa.cluster=orders");
@@ -123,6 +133,7 @@ class AutoConfigurationIT {
         "awa.first=OFF, true, none",
         "awa.discovery=Database, true, none",
         "awa.first=true awa.tie-breaker=datasource, false, none",
+        "awa.first=true awa.witness=datasource, false, none",
         "awa.first=true awa.store=datasource, false, datasource"
     })
     void usesDataSourceOnlyForWhatIsConfigured(String properties, boolean discovers, String store) {
