@@ -149,6 +149,75 @@ class AlertLifeTest {
     }
 
     @Test
+    void warningThatBecomesCriticalDuringItsHoldDoesNotBeginAgain() {
+        cluster.problems.add(warning(ProblemCode.LEADERSHIP_VACANT, "it"));
+        assertQuietFor(100);
+        cluster.problems.set(0, critical(ProblemCode.LEADERSHIP_VACANT, "it"));
+        assertNext(21, 22, "critical leadership-vacant it");
+    }
+
+    @Test
+    void openAlertEscalatesWithoutAnEventOfItsSubject() {
+        cluster.problems.add(warning(ProblemCode.SERVICE_RESTARTED, "it"));
+        assertNext(6, 7, "warning service-restarted it");
+        cluster.problems.add(critical(ProblemCode.SERVICE_DOWN, "it"));
+        assertNext(6, 7, "escalated it, critical service-down it");
+    }
+
+    @Test
+    void alertHasTheCodeOfTheCause() {
+        cluster.problems.add(warning(ProblemCode.DATABASE_UNAVAILABLE, "database"));
+        cluster.problems.add(warning(ProblemCode.POOL_EXHAUSTED, "pool"));
+        assertNext(6, 8, "warning pool-exhausted pool");
+    }
+
+    @Test
+    void hookThatWasNotStoppedDuringACutIsReportedAfterIt() {
+        cluster.n3.receivers.clear();
+        cluster.n3.become(NodeState.OFFLINE);
+        cluster.n3.problems.add(critical(ProblemCode.HOOK_NOT_STOPPED, "it"));
+        assertQuietFor(3);
+        cluster.n3.problems.clear();
+        assertQuietFor(10);
+        cluster.n3.become(NodeState.ONLINE);
+        assertNext(1, 3, "critical hook-not-stopped it");
+    }
+
+    @Test
+    void openAlertDoesNotEndTheQuietTimeOfAnotherProblem() {
+        cluster.problems.add(warning(ProblemCode.JOB_FAILED, "it"));
+        cluster.problems.add(warning(ProblemCode.LOCK_ORPHANED, "other"));
+        cluster.run(10);
+        assertEquals(List.of("warning job-failed it"), cluster.alarms());
+    }
+
+    @Test
+    void nodeShowsTheEndOfItsOwnProblemAtOnce() {
+        cluster.n1.problems.add(warning(ProblemCode.BACKUP_FAILED, "backup"));
+        assertNext(6, 8, "warning backup-failed backup");
+        cluster.n1.problems.clear();
+        assertEquals(List.of(), cluster.alarms());
+    }
+
+    @Test
+    void onlyANodeThatLeavesWritesInPlaceOfTheLeader() {
+        cluster.n1.isSynced = false;
+        cluster.n3.problems.add(critical(ProblemCode.HOOK_NOT_STOPPED, "it"));
+        cluster.run(10);
+        assertEquals(List.of(), cluster.events);
+    }
+
+    @Test
+    void commonLossOfTheQuorumDoesNotSilenceALaterAlertOfOneNode() {
+        cluster.lacksQuorum = true;
+        assertNext(6, 7, NO_QUORUM);
+        cluster.lacksQuorum = false;
+        assertNext(6, 7, "ended cluster");
+        cluster.n2.problems.add(critical(ProblemCode.ALERTS_NOT_RECORDED, "alerts"));
+        assertNext(6, 7, "critical alerts-not-recorded alerts");
+    }
+
+    @Test
     void newLeaderContinuesTheHold() {
         cluster.problems.add(warning(ProblemCode.LEADERSHIP_VACANT, "it"));
         cluster.run(100);
@@ -224,6 +293,7 @@ class AlertLifeTest {
         cluster.n3.setMaintenance(true);
         cluster.run(20);
         assertEquals(expected, inbox.take());
+        assertEquals(expected.isEmpty() ? 1 : 2, cluster.events.size());
     }
 
     @Test
@@ -289,6 +359,8 @@ class AlertLifeTest {
 
     @Test
     void nodesThatLoseTheQuorumTogetherUseOneId() {
+        cluster.n1.become(NodeState.OFFLINE);
+        cluster.run(2);
         cluster.nodes.forEach(node -> node.become(NodeState.OFFLINE));
         cluster.run(10);
         assertEquals(3, inbox.notices.size());
