@@ -23,6 +23,7 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,27 @@ class StaleVotersTest {
         cluster.run(TIMEOUT);
 
         assertRefused(3, "");
+    }
+
+    @Test
+    void newestOfThreeRestoredCopiesContinuesAfterTheAdvisedRecovery() {
+        startThree();
+        List<MemoryDisk> older = List.of(copyOf(2), copyOf(3));
+        add(10, 5);
+        cluster.run(TIMEOUT);
+        List.of(1, 2, 3).forEach(cluster::kill);
+        cluster.boot(cluster.host(1));
+        for (int number : List.of(2, 3)) {
+            restoreCopy(number, older.get(number - 2), cluster.host(number).starts);
+            cluster.run(TIMEOUT);
+            assertTrue(cluster.host(number).snapshot().refusal().orElseThrow().contains("first recover"));
+        }
+
+        List.of(1, 2, 3).forEach(cluster::kill);
+        cluster.recover(1);
+        cluster.boot(cluster.host(1));
+        cluster.settle(TIMEOUT, 1);
+        assertHas(1, 10, 5);
     }
 
     @Test

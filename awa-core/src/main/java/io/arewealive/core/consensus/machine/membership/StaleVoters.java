@@ -218,7 +218,8 @@ public final class StaleVoters implements MachinePart {
         String name = context.nameOf(from);
         String message = "the data directory of " + name + " is an older copy: " + reason
                 + ". It lacks votes and acknowledgements given since, so it is excluded. Start it with an empty data directory, --name "
-                + name + " and --replace (awa.node.replace=true); it then fetches everything from the others";
+                + name
+                + " and --replace (awa.node.replace=true); it then fetches everything from the others. If those can never have a quorum again, first recover the one with the newest data (recovery.md#permanently-lost-quorum)";
         context.localEvents()
                 .add(
                         EventType.DEGRADED,
