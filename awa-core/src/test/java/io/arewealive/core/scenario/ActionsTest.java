@@ -11,7 +11,9 @@ import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.operation.TargetSelection;
 import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +146,11 @@ class ActionsTest {
         assertEquals(queue, operator.queue());
         assertEquals(commands, cluster.takeCommands());
         assertEquals(!isIdempotent, cluster.alarms().contains("warning action-failed action 1"));
+        assertEquals(
+                isIdempotent ? 0 : 1,
+                cluster.events(EventType.ACTION).stream()
+                        .filter(each -> !each.startsWith("info"))
+                        .count());
     }
 
     @ParameterizedTest
@@ -288,6 +295,16 @@ class ActionsTest {
         assertEquals("1 restart web failed", operator.queue());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void commandThatWorksFromAnywhereIsPreferredToAMisplacedLocalOne(boolean isFirstLocal) {
+        new Daemon(cluster, "db", cluster.n2.host).withLocalCommands().on(isFirstLocal ? cluster.n1 : cluster.n3);
+        new Daemon(cluster, "db", cluster.n2.host).on(isFirstLocal ? cluster.n3 : cluster.n1);
+        cluster.run(5);
+        operator.act(ActionType.STOP, "db");
+        assertEquals(isFirstLocal ? "n3 stop db" : "n1 stop db", cluster.takeCommands());
+    }
+
     @Test
     void localCommandOfALoopbackServiceRunsWhereItIsProbed() {
         Daemon db = new Daemon(cluster, "db", "127.0.0.1").withLocalCommands().on(cluster.n2, cluster.n3);
@@ -297,5 +314,35 @@ class ActionsTest {
         (home.equals("n2") ? cluster.n2 : cluster.n3).kill();
         operator.act(ActionType.START, "db");
         assertEquals(home + " stop db", cluster.takeCommands());
+    }
+
+    @Test
+    void nodeThatWasTakenForLostBeginsNoActionBesideItsFormerOne() {
+        web.started = WRONG;
+        operator.act(ActionType.RESTART, "web");
+        cluster.n2.become(NodeState.OFFLINE);
+        cluster.run(2);
+        cluster.n2.become(NodeState.ONLINE);
+        operator.act(ActionType.STOP, "web");
+        assertEquals("1 restart web unknown, 2 stop web waiting", operator.queue());
+        cluster.await(25, ACTION_TIMEOUT, () -> cluster.commands.size() == 3);
+    }
+
+    @Test
+    void nodeWithoutTheCommandDoesNotMakeTheHostOfAServiceAmbiguous() {
+        new Daemon(cluster, "db", "far.test")
+                .withLocalCommands()
+                .on(cluster.n2)
+                .with(it -> it.commands.clear())
+                .on(cluster.n3);
+        cluster.run(5);
+        operator.act(ActionType.STOP, "db");
+        assertEquals("n2 stop db", cluster.takeCommands());
+    }
+
+    @Test
+    void nodeRunsAnyNumberOfActionsOneAfterAnother() {
+        IntStream.range(0, 20).forEach(any -> request(ActionType.STOP, 0, false));
+        cluster.await(1, 30, () -> operator.queue().isEmpty());
     }
 }

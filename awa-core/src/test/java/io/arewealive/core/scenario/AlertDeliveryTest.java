@@ -189,6 +189,16 @@ class AlertDeliveryTest {
     }
 
     @Test
+    void receiverThatMissesOnlyADirectAlertIsFailing() {
+        inbox.unreachableFrom.addAll(ALL);
+        cluster.lacksQuorum = true;
+        cluster.run(10);
+        cluster.lacksQuorum = false;
+        cluster.run(20);
+        assertEquals(List.of("alerts cannot be delivered: no route"), failuresOn(cluster.n1));
+    }
+
+    @Test
     void summaryOfLostQuorumsKeepsTheOtherAlertsOpen() {
         raise(1);
         inbox.take();

@@ -100,6 +100,11 @@ public final class Daemon {
         return this;
     }
 
+    Daemon every(int seconds) {
+        service = service.withInterval(Duration.ofSeconds(seconds), service.timeout(), service.retries());
+        return this;
+    }
+
     Daemon ofKind(String kind) {
         service = service.withKind(kind, kind);
         return this;

@@ -72,6 +72,35 @@ class DelayedActionsTest {
     }
 
     @Test
+    void requestedStopFulfilsTheConditionStopped() {
+        stopWhen("web", Level.INSTANCES, "far.test", "stopped", null);
+        operator.actOnMachine(ActionType.STOP, "vm");
+        assertEquals("n1 stop vm, n2 stop web", cluster.takeCommands());
+    }
+
+    @Test
+    void degradedServiceFulfilsTheConditionRunning() {
+        db.state = UP.with(StateCode.DEGRADED, Optional.of("slow"));
+        cluster.run(15);
+        stopWhen("web", Level.SERVICES, "", "running", "db");
+        assertEquals("n2 stop web", cluster.takeCommands());
+    }
+
+    @Test
+    void delayedActionWaitsOnlyForTheRunningOneOfItsOwnTarget() {
+        db.started = WRONG;
+        operator.act(ActionType.RESTART, "db");
+        stopWhen("db", Level.INSTANCES, "far.test", "running", null);
+        operator.act(ActionType.STOP, "web");
+        assertEquals("1 restart db running, 2 stop db waiting", operator.queue());
+        assertEquals(
+                Optional.of("for action 1"),
+                operator.actions()
+                        .queued()
+                        .waitsFor(operator.actions().queued().actions().get(2L)));
+    }
+
+    @Test
     void waitingActionDelaysNeitherARepairNorARequest() {
         stopWhen("web", Level.SERVICES, "", "wrong answer", "db");
         web.state = WRONG;
@@ -148,5 +177,47 @@ class DelayedActionsTest {
         operator.actOnMachine(ActionType.STOP, "vm");
         assertTrue(cluster.registry().desiredState(db.key()).stopped());
         assertTrue(cluster.registry().desiredState(machine.key()).stopped());
+    }
+
+    @Test
+    void eachMachineIsStartedAlsoAfterAFailedStartAndNoneIsWaitedFor() {
+        Daemon other = new Daemon(cluster, "other", "other.test").asMachine().on(cluster.n1);
+        new Daemon(cluster, "cache", "other.test").on(cluster.n1);
+        List.of(machine, other).forEach(each -> {
+            each.state = OFF;
+            each.started = OFF;
+        });
+        machine.failingCommands.add("start");
+        cluster.run(15);
+        operator.actOnMachine(ActionType.START, "vm");
+        machine.failingCommands.clear();
+
+        operator.services().act(ActionType.START, operator.select("cache"), ActionOptions.DEFAULT);
+        operator.act(ActionType.START, "db");
+        assertEquals("n1 start vm, n1 start other, n1 start vm", cluster.takeCommands());
+        assertEquals("3 start cache waiting, 5 bootstrap db waiting, 6 start db waiting", operator.queue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n2.test, ''", "other.test, 1 restart cache waiting"})
+    void machineThatCannotBeStartedIsWaitedForUnlessItHasAnOnlineNode(String host, String queue) {
+        new Daemon(cluster, "other", host)
+                .asMachine()
+                .with(it -> it.commands.clear())
+                .on(cluster.n1)
+                .state = OFF;
+        new Daemon(cluster, "cache", host).on(cluster.n1);
+        cluster.run(15);
+        operator.act(ActionType.RESTART, "cache");
+        assertEquals(queue, operator.queue());
+    }
+
+    @Test
+    void actionsWithOneConditionRunInOrder() {
+        web.failingCommands.add("stop");
+        stopWhen("web", Level.INSTANCES, "far.test", "stopped", null);
+        stopWhen("db", Level.INSTANCES, "far.test", "stopped", null);
+        operator.actOnMachine(ActionType.STOP, "vm");
+        assertEquals("1 stop web failed, 2 stop db waiting", operator.queue());
     }
 }

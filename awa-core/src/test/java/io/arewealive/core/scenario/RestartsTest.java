@@ -385,4 +385,18 @@ class RestartsTest {
         cluster.run(30);
         assertEquals(isLocal, !cluster.commands.isEmpty());
     }
+
+    @Test
+    void restartThatTheOthersHaveGivenUpRunsNoFurtherCommand() {
+        monitorEverywhere();
+        web.stopped = WRONG;
+        web.state = WRONG;
+        cluster.await(2, 15, () -> !cluster.commands.isEmpty());
+        cluster.n2.become(NodeState.OFFLINE);
+        cluster.run(2);
+        cluster.n2.become(NodeState.ONLINE);
+        operator.maintain(web, 600);
+        cluster.run(60);
+        assertEquals("n2 stop web", cluster.takeCommands());
+    }
 }

@@ -413,4 +413,80 @@ class RolesTest {
         cluster.run(10);
         assertEquals(List.of("b", "d"), masters());
     }
+
+    @Test
+    void actionsThatChangeNoRoleDoNotDelayASwitch() {
+        c.started = WRONG;
+        operator.act(ActionType.RESTART, "c");
+        operator.switchTo("b");
+        assertEquals(List.of("b"), masters());
+    }
+
+    @Test
+    void failedDemotionOfAReplicaForbidsNoSwitch() {
+        c.failingCommands.add("demote");
+        operator.act(ActionType.DEMOTE, "c");
+        operator.switchTo("b");
+        assertEquals(List.of("b"), masters());
+    }
+
+    @Test
+    void masterMayBePromotedAgain() {
+        operator.act(ActionType.PROMOTE, "a");
+        assertEquals("n1 promote a", cluster.takeCommands());
+    }
+
+    @Test
+    void demotionKeepsARequestedStop() {
+        operator.act(ActionType.STOP, "a");
+        operator.act(ActionType.DEMOTE, "a");
+        assertTrue(cluster.registry().desiredState(a.key()).stopped());
+    }
+
+    @Test
+    void startOfAFormerMasterThatRunsDoesNothingAlsoBesideAFailedAction() {
+        operator.switchTo("b");
+        c.failingCommands.add("stop");
+        operator.act(ActionType.STOP, "c");
+        cluster.takeCommands();
+        operator.act(ActionType.START, "a");
+        assertEquals("", cluster.takeCommands());
+    }
+
+    @Test
+    void formerMasterWithoutTheCommandDemoteCanBeRestarted() {
+        a.with(it -> it.commands.remove("demote")).on(cluster.n1);
+        cluster.run(5);
+        operator.switchTo("b");
+        operator.actions().forget(1);
+        operator.act(ActionType.RESTART, "a");
+        assertEquals("", operator.queue());
+    }
+
+    @Test
+    void demotionWaitsForItsNodeWhileItWaitsForItsTurn() {
+        b.started = WRONG;
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.n1.stop();
+        cluster.run(5);
+        cluster.n1.start();
+        b.state = UP;
+        cluster.run(20);
+        assertEquals(List.of("b"), masters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void sequenceDoesNotWaitForAFailedActionOfAnotherService(boolean isRolling) {
+        new Daemon(cluster, "web", "far.test").on(cluster.n1).failingCommands.add("stop");
+        cluster.run(5);
+        operator.act(ActionType.STOP, "web");
+        if (isRolling) {
+            operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        } else {
+            operator.switchTo("b");
+        }
+        cluster.run(20);
+        assertEquals(List.of("b"), masters());
+    }
 }
