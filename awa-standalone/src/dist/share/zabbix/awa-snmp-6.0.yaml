@@ -69,7 +69,9 @@ zabbix_export:
             - uuid: 168782304693494186797b30ef0d7c42
               expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
               name: 'AWA: no server answers'
+              event_name: 'AWA: no server answers at the first address of {HOST.CONN}; the state of the cluster is unknown'
               priority: HIGH
+              description: 'Zabbix asks only one address of a name. If other instances work, restart the one at that address, or remove it from the name.'
         - uuid: f08eee97d2ca4cad80ab944929ce37c2
           name: 'AWA: nodes suspect'
           type: SNMP_AGENT
