@@ -80,7 +80,7 @@
     <!-- The integration tests of "mvn verify": one for each interface, and the quick ones of decisions that need a program, a socket or Spring.
          A blank would become a part of a name. The profile remaining runs all others. -->
     <test.interfaces>RealNodeContractIT,LeadershipIT,ServerIT,RemoteAwaIT,AgentIT,WebServerIT,AutoConfigurationIT,AwaLockProviderIT,ControlScriptIT,FileLogRealIT,PostgresDiscoveryTableIT,PostgresTieBreakerIT</test.interfaces>
-    <test.decisions>ChannelsIT,CheckPermissionsIT,ConfinedProbesIT,ControlCallsIT,ControlServerIT,FenceFileIT,FileProbeIT,JoinIT,KeptRunIT,NodeExecIT,PackageControlsIT,ProbesIT,ProcessProbeIT,RemotePortIT,ResourceControlIT,SystemdScriptIT,TrapAwaIT</test.decisions>
+    <test.decisions>ChannelsIT,CheckPermissionsIT,ConfinedProbesIT,ControlCallsIT,ControlServerIT,FenceFileIT,FileProbeIT,JoinIT,KeptRunIT,NodeExecIT,PackageControlsIT,ProbesIT,ProcessProbeIT,RemotePortIT,ResourceControlIT,ServiceDefinitionsIT,SystemdScriptIT,TrapAwaIT</test.decisions>
     <test.starter>AnnotatedTasksIT,ApplicationTestsIT,ContextEventsIT,DrainingIT,FirstJoinIT,HiddenTasksIT,InMemoryAwaIT,JobContextIT,SharedLeadershipIT,StartAdviceIT,StartWarningsIT,StatusServletIT,TaskDeclarationsIT,TaskProblemsIT</test.starter>
     <test.quick-its>${test.interfaces},${test.decisions},${test.starter}</test.quick-its>
     <!-- The unit tests with many nodes or jobs, which the profile remaining runs. -->

@@ -489,4 +489,20 @@ class RolesTest {
         cluster.run(20);
         assertEquals(List.of("b"), masters());
     }
+
+    @Test
+    void restartCommandOfAFormerMasterIsAwaitedAndFollowedByItsDemotion() {
+        a.with(it -> it.commands.add("restart")).on(cluster.n1);
+        operator.switchTo("b");
+        operator.maintain(a, 60);
+        cluster.takeCommands();
+        a.started = WRONG;
+        operator.act(ActionType.RESTART, "a");
+        assertEquals("n1 restart a", cluster.takeCommands());
+
+        a.state = UP;
+        cluster.run(5);
+        assertEquals("n1 demote a", cluster.takeCommands());
+        assertEquals(List.of("b"), masters());
+    }
 }

@@ -36,7 +36,7 @@ public final class ConfigFixture {
         }
     }
 
-    ConfigFixture option(String key, String value) {
+    public ConfigFixture option(String key, String value) {
         options.put(key, value);
         return this;
     }

@@ -22,10 +22,12 @@ import io.arewealive.core.failover.packages.rules.ResourceState;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.ProblemCode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -355,5 +357,35 @@ class PackageCallsTest {
         assertEquals(List.of(), calls(standby, Stop.class));
         cluster.run(20);
         assertEquals(List.of(failsBack ? holder : standby), cluster.running());
+    }
+
+    @Test
+    void banMovesThePackageCancelsABindingAndEndsOnTime() {
+        begin(Map.of("failback", "yes"));
+        cluster.change(PackageChange.move(NAME, "n1"));
+        cluster.change(PackageChange.ban(NAME, "n1", Duration.ofSeconds(30)));
+        assertEquals(Optional.empty(), cluster.view().desired().move());
+        awaitCall(30, 55, holder, Start.class);
+        assertEquals(1, calls(standby, Start.class).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void moveOrUnbanLiftsOnlyTheBanOfItsNode(boolean isMove) {
+        begin(Map.of());
+        List.of("n2", "n3").forEach(node -> cluster.change(PackageChange.ban(NAME, node, Duration.ofHours(1))));
+        cluster.change(isMove ? PackageChange.move(NAME, "n3") : PackageChange.unban(NAME, "n3"));
+        assertEquals(Set.of("n2"), cluster.view().desired().ban().keySet());
+    }
+
+    @Test
+    void runOutlastsAnUnreadableFileButNotAStopDuringItsMaintenance() {
+        begin(Map.of());
+        holder.hasControl = false;
+        cluster.run(10);
+        assertEquals(List.of(), calls(holder, Stop.class));
+        cluster.beginMaintenance(600);
+        cluster.change(PackageChange.stop(NAME));
+        awaitCall(0, 3, holder, Stop.class);
     }
 }

@@ -16,6 +16,8 @@ import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.scenario.Daemon;
 import io.arewealive.core.scenario.Operator;
 import io.arewealive.core.scenario.Scenario;
+import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.ConfigFixture;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.exec.ExecMode;
 import io.arewealive.exec.NamedCommand;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whether one node runs the command or the action of a check. */
@@ -295,5 +298,42 @@ class CheckPermissionsIT {
         cluster.run(2);
         assertEquals(CheckState.UNKNOWN, run("a", fileCheck(touch, "")));
         assertEquals(CheckState.REPAIRED, run("c", fileCheck(touch, "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"user, no-such-user, false", "timeout, 1s, false", "timeout, 1m, true"})
+    void namedCommandKeepsItsUserAndItsTimeLimit(String part, String value, boolean completes) throws Exception {
+        String line = (value.equals("1s") ? "sleep 5; " : "") + touch;
+        AwaConfig config = new ConfigFixture(directory)
+                .option("awa.exec.mode", "named")
+                .option("awa.exec.commands.create.argv", "/bin/sh,-c," + line)
+                .option("awa.exec.commands.create." + part, value)
+                .load();
+        node = new CheckNode(cluster, directory, ExecSettings.of(config), keys);
+
+        run("a", fileCheck("create", ""));
+        assertEquals(completes, Files.deleteIfExists(file));
+        run("b", commandCheck("create", ""));
+        assertEquals(completes, Files.exists(file));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NAMED", "SHELL"})
+    void onlyAnActionMayLeaveADaemon(ExecMode mode) throws Exception {
+        String line = "sleep 600 & echo $! $AWA_NODE $AWA_CHECK >" + file;
+        var named = new NamedCommand("create", List.of("/bin/sh", "-c", line), Optional.empty(), Duration.ofMinutes(1));
+        node = new CheckNode(cluster, directory, new ExecSettings(mode, List.of(named)), keys);
+        String command = mode == ExecMode.NAMED ? "create" : line;
+
+        run("a", fileCheck(command, ""));
+        assertTrue(daemon().orElseThrow().destroyForcibly());
+        run("b", commandCheck(command, ""));
+        assertEquals(Optional.empty(), daemon());
+    }
+
+    /** A process that has ended has no command, even before it is collected. */
+    private Optional<ProcessHandle> daemon() throws IOException {
+        return ProcessHandle.of(Long.parseLong(Files.readString(file).replace(" n1 c\n", "")))
+                .filter(each -> each.info().command().isPresent());
     }
 }
