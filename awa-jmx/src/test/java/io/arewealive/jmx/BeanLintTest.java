@@ -3,9 +3,14 @@ package io.arewealive.jmx;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.fake.FakeAwa;
 import io.arewealive.testkit.fake.FakeContext;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import javax.management.MBeanOperationInfo;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -26,6 +31,26 @@ class BeanLintTest {
                             .size(),
                     extension.toString());
         }
+    }
+
+    /** The role monitor may invoke exactly these. */
+    @Test
+    @SuppressWarnings("try") // the beans only need to be registered
+    void onlyQueriesAreDeclaredToReturnInformation() throws Exception {
+        FakeAwa awa = FakeAwa.threeNodes();
+        awa.updateStatus(Examples::addTo);
+        Set<String> queries = new TreeSet<>();
+        try (var extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, server))) {
+            for (ObjectName name : server.queryNames(new ObjectName("io.arewealive:*"), null)) {
+                Stream.of(server.getMBeanInfo(name).getOperations())
+                        .filter(each -> each.getImpact() == MBeanOperationInfo.INFO)
+                        .forEach(each -> queries.add(name.getKeyProperty("type") + "." + each.getName()));
+            }
+        }
+        assertEquals(
+                "Checks.follow Cluster.askStatus Events.since KeyValue.changes KeyValue.fateOf KeyValue.get KeyValue.list"
+                        + " KeyValue.listLeases KeyValue.newCommandId NodeTable.changesSince NodeTable.fateOf NodeTable.newCommandId",
+                String.join(" ", queries));
     }
 
     @Test

@@ -14,10 +14,12 @@ import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.Problem;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When fence agents and watchdogs end a run, in a {@link SimCluster}. The package begins on n1. */
 @Tag("R16")
@@ -55,6 +57,44 @@ class HostGuardTest {
         failStop();
 
         assertMoved();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "2, 1"})
+    void onlyItsOwnMaintenanceProtectsAnOnlineNodeFromTheFence(int inMaintenance, int fences) {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.hosts.get(inMaintenance).isInMaintenance = true;
+        failStop();
+        assertEquals(fences, cluster.checks.fences.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void lostHolderOfAPackageInMaintenanceOrToBeStoppedIsNotFenced(boolean isInMaintenance) {
+        begin(SimCluster.Fence.AGENT, 3);
+        holder.powerOff();
+        assertTrue(
+                isInMaintenance ? cluster.beginMaintenance(600) : cluster.change(PackageChange.stop(SimCluster.NAME)));
+        cluster.run(30);
+        assertEquals(List.of(), cluster.checks.fences);
+    }
+
+    @Test
+    void candidatesTakeTurnsAfterAFailedFence() {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.FENCE, SimHost.Behavior.FAIL));
+        holder.freeze(1_000);
+        cluster.run(30);
+        assertEquals(Set.of("n2 fences n1", "n3 fences n1"), Set.copyOf(cluster.checks.fences.subList(0, 2)));
+    }
+
+    @Test
+    void standbyThatCannotStopAStrayProgramIsNotFenced() {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.hosts.get(1).behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.FAIL);
+        cluster.change(PackageChange.move(SimCluster.NAME, "n3"));
+        cluster.run(30);
+        assertEquals(List.of(), cluster.checks.fences);
     }
 
     @Test
