@@ -83,8 +83,8 @@
     <test.decisions>ChannelsIT,CheckPermissionsIT,ConfinedProbesIT,ControlCallsIT,ControlServerIT,FenceFileIT,FileProbeIT,JoinIT,KeptRunIT,NodeExecIT,PackageControlsIT,ProbesIT,ProcessProbeIT,RemotePortIT,ResourceControlIT,ServiceDefinitionsIT,SystemdScriptIT,TrapAwaIT</test.decisions>
     <test.starter>AnnotatedTasksIT,ApplicationTestsIT,ContextEventsIT,DrainingIT,FirstJoinIT,HiddenTasksIT,InMemoryAwaIT,JobContextIT,SharedLeadershipIT,StartAdviceIT,StartWarningsIT,StatusServletIT,TaskDeclarationsIT,TaskProblemsIT</test.starter>
     <test.quick-its>${test.interfaces},${test.decisions},${test.starter}</test.quick-its>
-    <!-- The unit tests with many nodes or jobs, which the profile remaining runs. -->
-    <test.large>LargeClusterTest,PullTreeTest,RecordSpaceTest,ViewSuspensionTest</test.large>
+    <!-- The unit tests with many nodes, jobs or rows, which the profile remaining runs. -->
+    <test.large>BalancingGroupTest,LargeClusterTest,PullTreeTest,QuietTest,RecordSpaceTest,SlowHealingTest,TamperedRowsTest,ViewSuspensionTest,ZonesTest</test.large>
     <test.excluded-units>${test.large}</test.excluded-units>
     <test.included-its>${test.quick-its}</test.included-its>
     <test.excluded-its>none</test.excluded-its>

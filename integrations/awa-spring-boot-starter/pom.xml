@@ -110,6 +110,8 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- They mostly wait. -->
+          <forkCount>3</forkCount>
           <!-- These tests run with Spring Boot 3. HostApplicationIT also covers 4.0 and the newest release. -->
           <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
           <systemPropertyVariables>

@@ -58,7 +58,7 @@ class AlertSimulationTest {
 
     @Test
     void restartsAndScalingRaiseNothing() {
-        seeds(Effort.of(4, 40), AlertWorld::suitsPlannedOperations)
+        seeds(Effort.of(1, 40), AlertWorld::suitsPlannedOperations)
                 .forEach(seed -> new AlertWorld(seed, detail).runPlannedOperations());
     }
 }

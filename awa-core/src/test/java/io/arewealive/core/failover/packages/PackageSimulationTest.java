@@ -23,7 +23,7 @@ class PackageSimulationTest {
         List<String> violations = new ArrayList<>();
         int fences = 0;
         int overlaps = 0;
-        int seeds = Integer.getInteger("test.packages.seeds", Effort.of(60, 300));
+        int seeds = Integer.getInteger("test.packages.seeds", Effort.of(30, 300));
         for (long seed = 0; seed < seeds; seed++) {
             var simulation = new PackageSimulation(seed);
             try {
