@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.operation.TargetSelection;
+import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where, when and how often a requested action runs. */
@@ -344,5 +346,27 @@ class ActionsTest {
     void nodeRunsAnyNumberOfActionsOneAfterAnother() {
         IntStream.range(0, 20).forEach(any -> request(ActionType.STOP, 0, false));
         cluster.await(1, 30, () -> operator.queue().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUSPECT, running", "LEFT, unknown", "OFFLINE, unknown"})
+    void actionIsGivenUpOnlyWhenItsNodeIsGone(NodeState node, String action) {
+        web.started = WRONG;
+        operator.act(ActionType.RESTART, "web");
+        cluster.n2.become(node);
+        cluster.run(5);
+        assertEquals("1 restart web " + action, operator.queue());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"START", "RESTART"})
+    void startOrRestartEndsARequestedStopButNoMaintenance(ActionType type) {
+        operator.maintain(web, 600);
+        operator.act(ActionType.STOP, "web");
+        operator.act(type, "web");
+        DesiredServiceState desired = cluster.registry().desiredState(web.key());
+        assertEquals(
+                List.of(false, true),
+                List.of(desired.stopped(), desired.maintenance().isPresent()));
     }
 }

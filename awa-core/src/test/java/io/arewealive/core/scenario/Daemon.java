@@ -56,6 +56,10 @@ public final class Daemon {
 
     final Set<String> commands = new HashSet<>(Set.of("start", "stop"));
     final Set<String> failingCommands = new HashSet<>();
+
+    /** The commands during which their node is lost. */
+    final Set<String> fatalCommands = new HashSet<>();
+
     final Set<String> unreachableFrom = new HashSet<>();
     final Set<String> local = new HashSet<>();
     Optional<String> packageName = Optional.empty();
@@ -182,6 +186,9 @@ public final class Daemon {
     private void run(ScenarioNode node, String command, Map<String, String> variables) throws IOException {
         scenario.commands.add(node.name + " " + command + " " + name);
         environment = variables;
+        if (fatalCommands.remove(command)) {
+            node.kill();
+        }
         if (failingCommands.contains(command)) {
             throw new IOException(command + " fails");
         }

@@ -277,11 +277,12 @@ class RestartsTest {
         assertLeftAlone("the package shop runs it");
     }
 
-    @Test
-    void serviceWhoseRoleAnActionHasSetIsNotRestarted() {
-        web.withRole("slave", "shop");
+    @ParameterizedTest
+    @CsvSource({"slave, PROMOTE", "master, DEMOTE"})
+    void serviceWhoseRoleAnActionHasSetIsNotRestarted(String role, ActionType change) {
+        web.withRole(role, "shop");
         monitorEverywhere();
-        operator.act(ActionType.PROMOTE, "web");
+        operator.act(change, "web");
         cluster.takeCommands();
         assertLeftAlone("an action has set its role");
     }
@@ -398,5 +399,27 @@ class RestartsTest {
         operator.maintain(web, 600);
         cluster.run(60);
         assertEquals("n2 stop web", cluster.takeCommands());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STOP", "RESTART"})
+    void requestWithAnUnknownOutcomeForbidsTheRestart(ActionType type) {
+        monitorEverywhere();
+        web.fatalCommands.add("stop");
+        operator.act(type, "web");
+        cluster.n2.start();
+        cluster.takeCommands();
+        assertLeftAlone("action 1 is not complete");
+    }
+
+    @Test
+    void restartWhoseNodeWasLostBlocksNoLaterOne() {
+        monitorEverywhere();
+        web.fatalCommands.add("stop");
+        web.state = WRONG;
+        cluster.run(20);
+        assertEquals("", operator.queue());
+        cluster.n2.start();
+        cluster.await(ACTION_TIMEOUT, 2 * ACTION_TIMEOUT, web::isUp);
     }
 }

@@ -13,8 +13,10 @@ import io.arewealive.core.fleet.action.ActionRequest;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.heartbeat.ServiceStatus;
+import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.Section;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -504,5 +506,63 @@ class RolesTest {
         cluster.run(5);
         assertEquals("n1 demote a", cluster.takeCommands());
         assertEquals(List.of("b"), masters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"forget, b", "cancel, a", "retry, b"})
+    void operatorDecidesAboutADemotionWithAnUnknownOutcome(String decision, String master) {
+        a.fatalCommands.add("demote");
+        operator.switchTo("b");
+        cluster.n1.start();
+        cluster.run(10);
+        assertEquals("1 demote a unknown, 2 promote b waiting", operator.queue());
+
+        switch (decision) {
+            case "forget" -> operator.actions().forget(1);
+            case "cancel" -> operator.actions().cancel(1);
+            default -> operator.actions().retry(1);
+        }
+        cluster.run(5);
+        assertEquals(List.of(master), masters());
+        assertEquals("", operator.queue());
+    }
+
+    @Test
+    void promotionWithAnUnknownOutcomeForbidsAnotherAndIsReplacedByItsRepetition() {
+        operator.act(ActionType.DEMOTE, "a");
+        b.fatalCommands.add("promote");
+        operator.act(ActionType.PROMOTE, "b");
+        assertRejected("b may be the master", () -> operator.act(ActionType.PROMOTE, "c"));
+
+        cluster.n2.start();
+        operator.act(ActionType.PROMOTE, "b");
+        assertEquals(List.of("b"), masters());
+        assertEquals("", operator.queue());
+    }
+
+    @Test
+    void degradedReplicaCanBecomeTheMaster() {
+        b.state = UP.with(StateCode.DEGRADED, Optional.of("its certificate expires soon"));
+        cluster.run(15);
+        operator.switchTo("b");
+        assertEquals(List.of("b"), masters());
+    }
+
+    @Test
+    void rolesOutlastAStartByHandAndARestartOfAllNodes() {
+        operator.switchTo("b");
+        operator.act(ActionType.STOP, "a");
+        a.state = UP;
+        cluster.nodes.forEach(ScenarioNode::start);
+        cluster.run(20);
+        assertEquals(List.of("b"), masters());
+    }
+
+    @Test
+    void masterThatDoesNotRespondStillCountsAsOneOfSeveral() {
+        a.state = WRONG;
+        new Daemon(cluster, "d", "far.test").withRole("master", "shop").on(cluster.n2);
+        cluster.run(15);
+        assertTrue(cluster.alarms().contains("critical several-masters services"));
     }
 }
