@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.packages.SimHost.Behavior;
 import io.arewealive.core.failover.packages.SimHost.Word;
 import io.arewealive.core.failover.packages.rules.PackageDecision;
@@ -19,8 +20,12 @@ import io.arewealive.core.failover.packages.rules.PackageDecision.StopStray;
 import io.arewealive.core.failover.packages.rules.PackageDecision.Warn;
 import io.arewealive.core.failover.packages.rules.PackageMachine;
 import io.arewealive.core.failover.packages.rules.ResourceState;
+import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.kv.KvEntry;
+import io.arewealive.kv.KvKeys;
+import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -386,6 +391,25 @@ class PackageCallsTest {
         assertEquals(List.of(), calls(holder, Stop.class));
         cluster.beginMaintenance(600);
         cluster.change(PackageChange.stop(NAME));
+        awaitCall(0, 3, holder, Stop.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void moveOrStopWaitsForThePackageThatStartsAfterIt(boolean isMove) {
+        cluster.operate(operations -> operations.define("web", Map.of()));
+        begin(Map.of("before", "web"));
+        KvEntry held =
+                cluster.store.withPrefix(KvKeys.OWN + KvState.LEADERSHIPS).get(0);
+        String follower = held.key().replace(NAME, "web");
+        cluster.operate(any -> new Change(new KvWrite.Set(follower, held.value(), held.lease())));
+
+        cluster.change(isMove ? PackageChange.move(NAME, "n2") : PackageChange.stop(NAME));
+        cluster.run(20);
+        assertEquals(PackageState.HALTING, cluster.shown().state());
+        assertEquals(List.of(), calls(holder, Stop.class));
+
+        cluster.operate(any -> new Change(new KvWrite.Unset(follower)));
         awaitCall(0, 3, holder, Stop.class);
     }
 }
