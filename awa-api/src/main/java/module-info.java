@@ -18,6 +18,7 @@ module io.arewealive.api {
     exports io.arewealive.internal to
             io.arewealive.core,
             io.arewealive.http,
+            io.arewealive.jmx,
             io.arewealive.snmp,
             io.arewealive.test;
     exports io.arewealive.kv;
