@@ -115,9 +115,12 @@ final class ManagedChannel implements FrameLink {
             suspicion = new SuspicionProtocol(options.timing().resuspect(), tcp::isGone, viewMode);
         } else {
             LoopbackTransport loopback = new LoopbackTransport(policy);
+            membership.rejectDuplicates(
+                    new DuplicateNodes(loopback::isOpen, String::valueOf), why -> keptOut(why, listener));
             transport = loopback;
             discovery = new SHARED_LOOPBACK_PING();
-            suspicion = new SuspicionProtocol(options.timing().resuspect(), loopback::isGone, viewMode);
+            suspicion = new SuspicionProtocol(
+                    options.timing().resuspect(), (former, latest) -> !loopback.isOpen(former), viewMode);
         }
         channel = assemble(listener);
     }

@@ -3,6 +3,7 @@ package io.arewealive.core.network;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.network.setup.ChannelOptions;
@@ -16,7 +17,7 @@ class DuplicateNodesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @Test
-    void laterDuplicateIsReportedAndFirstNodeGetsTheFrames() {
+    void laterDuplicateIsRejectedAndFirstNodeGetsTheFrames() {
         try (TestChannels all = TestChannels.inMemory(2)) {
             all.openAll();
             await().atMost(SOON).until(all::allSeeAll);
@@ -41,6 +42,9 @@ class DuplicateNodesIT {
                 return all.received(1).texts().contains("who");
             });
             assertEquals(List.of(), all.received(1).duplicateNodes());
+            assertLinesMatch(
+                    List.of(".* so the one at .* is rejected; .*"),
+                    all.received(2).duplicateNodes());
         }
     }
 }

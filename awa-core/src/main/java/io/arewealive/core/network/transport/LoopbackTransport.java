@@ -13,8 +13,8 @@ public final class LoopbackTransport extends SHARED_LOOPBACK {
         msg_processing_policy = policy;
     }
 
-    /** Returns whether nothing listens any longer at the previous address of a node. */
-    public boolean isGone(Address former, Address latest) {
-        return down(new Event(Event.GET_PHYSICAL_ADDRESS, former)) == null;
+    /** Returns whether a channel listens at this address. */
+    public boolean isOpen(Address member) {
+        return down(new Event(Event.GET_PHYSICAL_ADDRESS, member)) != null;
     }
 }
