@@ -282,9 +282,7 @@ public final class StatusAssembler {
 
     private PacedJobs.Result jobs(RecordSnapshot now, ClusterStatus status) {
         JobSection jobs = JobRecords.existIn(now)
-                ? JobSection.of(
-                        JobEntries.snapshot(now, status, status.quorum()),
-                        wall.get().plusMillis(MajorityClock.offsetMillis(status)))
+                ? JobSection.of(JobEntries.snapshot(now, status, status.quorum()), clusterTime(status))
                 : JobSection.EMPTY;
         return new PacedJobs.Result(jobs, JobProblems.of(jobs, now, lostJobs, wording(status)));
     }
@@ -293,12 +291,14 @@ public final class StatusAssembler {
             RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
         added.addAll(PackageProblems.of(packages, now, status, wording(status)));
-        added.addAll(RecentOverlaps.of(
-                packages,
-                snapshots.latest().clusterEvents(),
-                added,
-                wall.get().plusMillis(MajorityClock.offsetMillis(status))));
+        if (!packages.isEmpty()) {
+            added.addAll(RecentOverlaps.of(packages, snapshots.latest().clusterEvents(), added, clusterTime(status)));
+        }
         return packages;
+    }
+
+    private Instant clusterTime(ClusterStatus status) {
+        return wall.get().plusMillis(MajorityClock.offsetMillis(status));
     }
 
     private Sections withServices(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
