@@ -9,9 +9,12 @@ import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -205,6 +208,21 @@ class SecondFaultIT {
         assertEquals(List.of("stopped db-3"), files.calls("stopped .*|twice|fence .*"));
         assertEquals(List.of("stopped db-3"), database.calls("stopped .*|twice|fence .*"));
         assertEquals(0, events("(warning|critical).* (files|database) "));
+    }
+
+    @Test
+    void deleteWaitsForAStopThatOutlastsTheTimeoutOfARequest() throws Exception {
+        MarkerPackage disk = running("slow", "stop_timeout=100");
+        disk.set("next-stop-waits");
+
+        var deleted = CompletableFuture.supplyAsync(() -> operator.awa("package", "delete", "slow"));
+        await().atMost(Box.LONGEST).during(Duration.ofSeconds(7)).until(() -> disk.has("stop-waits"));
+        disk.clear("stop-waits");
+
+        Box.Result result = deleted.get(1, TimeUnit.MINUTES);
+        assertEquals(0, result.code(), result::toString);
+        packages.remove(disk);
+        assertEquals(List.of("stopped db-3"), disk.calls("stopped .*"));
     }
 
     @Test

@@ -8,8 +8,6 @@ import io.arewealive.core.failover.packages.records.DesiredPackageState;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.failover.packages.records.PackageRecords;
 import io.arewealive.core.failover.packages.records.PackageVariables;
-import io.arewealive.core.failover.packages.records.SlowStop;
-import io.arewealive.core.failover.packages.rules.PackageRelations;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
@@ -41,8 +39,6 @@ import java.util.stream.Stream;
 public final class KnownPackages {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    /** Additional time for the writes and status checks between a stop and a start. */
-    private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
 
     private KnownPackages() {}
 
@@ -111,30 +107,35 @@ public final class KnownPackages {
     /**
      * Stops a package, and deletes it when it is stopped.
      *
+     * @param timeout the limit of each request, and of the wait for a package that is blocked
      * @throws CommandFailed if it is not stopped in time; it is not deleted in that case
      */
-    static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout) {
+    static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout, PackageWait wait) {
         Outcome outcome =
                 new ServerPackages(server).change(server.packages().newCommandId(), PackageChange.stop(name), timeout);
         if (!outcome.isDone()) {
             throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
         }
         long begin = System.nanoTime();
+        awaitHalt(server, name, begin, timeout, wait);
+        long halted = System.nanoTime();
         while (true) {
-            awaitHalt(server, name, begin, timeout);
             Outcome deleted = new ServerPackages(server).change(id, PackageChange.delete(name), timeout);
             // A node that has not learned of the stop yet may claim the halted package, and releases it soon.
-            if (!deleted.isRefused(Refusal.INVALID) || System.nanoTime() - begin > timeout.toNanos()) {
+            if (!deleted.isRefused(Refusal.INVALID) || since(halted).compareTo(timeout) > 0) {
                 return deleted;
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            awaitHalt(server, name, begin, timeout, wait);
         }
     }
 
-    private static void awaitHalt(Server server, String name, long begin, Duration timeout) {
+    private static void awaitHalt(Server server, String name, long begin, Duration timeout, PackageWait wait) {
         PackageStatus now = existing(server, name);
         while (now.state() != PackageState.HALTED) {
-            if (System.nanoTime() - begin > timeout.toNanos()) {
+            boolean needsOperator =
+                    now.state() == PackageState.BLOCKED && since(begin).compareTo(timeout) > 0;
+            if (needsOperator || wait.isOver(now.state(), since(begin))) {
                 throw new CommandFailed(
                         Exit.FAILED,
                         "package \"" + name + "\" is not stopped yet on "
@@ -149,20 +150,14 @@ public final class KnownPackages {
     }
 
     /**
-     * Waits until a package runs on a node, for as long as its stop, those of the packages after it, and its start may take. A {@link SlowStop} adds to that.
+     * Waits until a package runs on a node, for as long as its stop and its start may take.
      *
      * @throws CommandFailed if it does not run there within that time
      */
     static void awaitArrival(Shell shell, Server server, String name, String node, boolean staysBound) {
-        PackageDefinition definition = definition(server, name);
-        Duration timeout = definition
-                .stop()
-                .plus(definition.start())
-                .plus(EXTRA_TIME)
-                .plus(new PackageRelations(definitions(server)).longestWait(name));
-        boolean mayBeSlow = definitions(server).values().stream().anyMatch(PackageDefinition::mayStopSlowly);
+        PackageWait wait = PackageWait.forStop(name, definitions(server))
+                .plus(definition(server, name).start());
         long begin = System.nanoTime();
-        long since = begin;
         Set<String> said = new HashSet<>();
         PackageStatus now = existing(server, name);
         while (!(now.node().filter(node::equals).isPresent() && now.state().isRunning())) {
@@ -173,16 +168,11 @@ public final class KnownPackages {
                                 + other);
             });
             pendingChanges(server, name).filter(said::add).forEach(why -> shell.say("awa: " + why));
-            if (mayBeSlow
-                    && now.state() == PackageState.HALTING
-                    && System.nanoTime() - begin < SlowStop.LIMIT.toNanos()) {
-                since = System.nanoTime();
-            }
-            if (System.nanoTime() - since > timeout.toNanos()) {
+            if (wait.isOver(now.state(), since(begin))) {
                 throw new CommandFailed(
                         Exit.FAILED,
                         "package \"" + name + "\" is not running on " + node + " after "
-                                + Duration.ofNanos(since - begin).plus(timeout).toSeconds()
+                                + wait.total().toSeconds()
                                 + " s: it is "
                                 + Words.of(now.state())
                                 + now.node().map(at -> " on " + at).orElse("")
@@ -196,6 +186,10 @@ public final class KnownPackages {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);
         }
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     /** Returns the node to which a package is bound, unless it is this one. */

@@ -240,7 +240,10 @@ public final class PackageGroup extends Group {
                 return new ServerPackages(server)
                         .change(id, PackageChange.delete(known).forced(true), timeout);
             }
-            return KnownPackages.stopAndDelete(server, id, known, timeout);
+            PackageWait wait = explicitTimeout()
+                    .map(PackageWait::atMost)
+                    .orElseGet(() -> PackageWait.forStop(known, KnownPackages.definitions(server)));
+            return KnownPackages.stopAndDelete(server, id, known, timeout, wait);
         }
     }
 
