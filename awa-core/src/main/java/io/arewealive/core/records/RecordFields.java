@@ -4,9 +4,11 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
 import io.arewealive.node.NodeId;
 import io.arewealive.show.Words;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +16,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the fields of a record. The methods throw a {@link RuntimeException} if a required field is missing or a value has another type;
@@ -46,7 +50,7 @@ public final class RecordFields {
 
     /** Returns a text. */
     public String text(String name) {
-        return json.getString(name);
+        return value(name, JsonString.class).getString();
     }
 
     /** Returns a text, or the default if it is missing. */
@@ -61,23 +65,22 @@ public final class RecordFields {
 
     /** Returns a list of texts; empty if it is missing. */
     public List<String> texts(String name) {
-        return has(name) ? json.getJsonArray(name).getValuesAs(JsonString::getString) : List.of();
+        return elements(name, JsonString.class).map(JsonString::getString).toList();
     }
 
     /** Returns a number. */
     public long number(String name) {
-        return json.getJsonNumber(name).longValueExact();
+        return value(name, JsonNumber.class).longValueExact();
     }
 
     /** Returns a number, if it exists. */
     public OptionalLong findNumber(String name) {
-        JsonNumber number = json.getJsonNumber(name);
-        return number == null ? OptionalLong.empty() : OptionalLong.of(number.longValueExact());
+        return has(name) ? OptionalLong.of(number(name)) : OptionalLong.empty();
     }
 
     /** Returns a number. */
     public int integer(String name) {
-        return json.getJsonNumber(name).intValueExact();
+        return value(name, JsonNumber.class).intValueExact();
     }
 
     /** Returns a number, or the default if it is missing. */
@@ -87,7 +90,11 @@ public final class RecordFields {
 
     /** Returns a flag. */
     public boolean flag(String name) {
-        return json.getBoolean(name);
+        return switch (value(name, JsonValue.class).getValueType()) {
+            case TRUE -> true;
+            case FALSE -> false;
+            default -> throw invalid(name);
+        };
     }
 
     /** Returns a flag, or the default if it is missing. */
@@ -127,26 +134,44 @@ public final class RecordFields {
 
     /** Returns a nested object. */
     public RecordFields object(String name) {
-        return new RecordFields(this.name, json.getJsonObject(name));
+        return new RecordFields(this.name, value(name, JsonObject.class));
     }
 
     /** Returns a nested object, if it exists. */
     public Optional<RecordFields> findObject(String name) {
-        return Optional.ofNullable(json.getJsonObject(name)).map(object -> new RecordFields(this.name, object));
+        return has(name) ? Optional.of(object(name)) : Optional.empty();
     }
 
     /** Returns a list of nested objects; empty if it is missing. */
     public List<RecordFields> objects(String name) {
-        return has(name)
-                ? json.getJsonArray(name).getValuesAs(JsonObject.class).stream()
-                        .map(object -> new RecordFields(this.name, object))
-                        .toList()
-                : List.of();
+        return elements(name, JsonObject.class)
+                .map(object -> new RecordFields(this.name, object))
+                .toList();
     }
 
     /** Returns the maintenance window, if there is one. */
     public Optional<ResourceMaintenance> maintenance() {
         return findObject(RecordBuilder.MAINTENANCE)
                 .map(window -> new ResourceMaintenance(window.time("until"), window.text("reason")));
+    }
+
+    private <V extends JsonValue> V value(String name, Class<V> type) {
+        return cast(name, json.get(name), type);
+    }
+
+    private <V extends JsonValue> Stream<V> elements(String name, Class<V> type) {
+        return has(name) ? value(name, JsonArray.class).stream().map(each -> cast(name, each, type)) : Stream.empty();
+    }
+
+    private <V extends JsonValue> V cast(String name, @Nullable JsonValue value, Class<V> type) {
+        if (value == null || !type.isInstance(value)) {
+            throw invalid(name);
+        }
+        return type.cast(value);
+    }
+
+    private IllegalArgumentException invalid(String name) {
+        return new IllegalArgumentException(
+                "the field \"" + name + "\" " + (has(name) ? "has the wrong type" : "is missing"));
     }
 }

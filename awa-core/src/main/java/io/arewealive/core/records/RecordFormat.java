@@ -1,8 +1,8 @@
 package io.arewealive.core.records;
 
 import io.arewealive.kv.KvValue;
-import jakarta.json.JsonObject;
 import java.io.StringReader;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -54,15 +54,16 @@ public final class RecordFormat<T> {
      */
     T read(String name, KvValue value) throws UnreadableException {
         try (var json = RecordBuilder.JSON.createReader(new StringReader(value.text()))) {
-            JsonObject object = json.readObject();
-            int version = object.getInt("v");
+            var fields = new RecordFields(name, json.readObject());
+            int version = fields.integer("v");
             if (version != VERSION) {
                 throw new UnreadableException(
                         "it has version " + version + ", but this version of AWA only supports " + VERSION);
             }
-            return reader.apply(new RecordFields(name, object));
+            return reader.apply(fields);
         } catch (RuntimeException | StackOverflowError e) { // any client may have written the value
-            throw new UnreadableException("it is not a valid record: " + e);
+            throw new UnreadableException(
+                    "it is not a valid record: " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
     }
 

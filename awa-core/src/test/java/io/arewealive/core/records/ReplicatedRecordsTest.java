@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicatedRecordsTest {
 
@@ -60,6 +62,34 @@ class ReplicatedRecordsTest {
         assertEquals(
                 Optional.of("awa/number/b: it has version 2, but this version of AWA only supports 1"),
                 all.get("b").problem());
+    }
+
+    /** The text of an exception that the JVM throws changes when it compiles the code, and tells an operator nothing. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                   | "v" is missing
+            {"v":1}                              | "t" is missing
+            {"v":1,"t":null}                     | "t" has the wrong type
+            {"v":1,"t":"","n":""}                | "n" has the wrong type
+            {"v":1,"t":"","n":1,"f":1}           | "f" has the wrong type
+            {"v":1,"t":"","n":1,"f":true,"l":[1]} | "l" has the wrong type
+            {"v":1,"t":"","n":1,"f":false}       | "o" is missing
+            """)
+    void problemOfAnInvalidRecordNamesTheField(String json, String why) {
+        RecordType<List<Object>> type = RecordType.in(
+                "all/",
+                (any, fields) -> {},
+                fields -> List.of(
+                        fields.text("t"),
+                        fields.number("n"),
+                        fields.flag("f"),
+                        fields.texts("l"),
+                        fields.object("o").names()));
+        write(new KvWrite.Set(type.key("a"), KvValue.of(json), 0));
+
+        assertEquals(
+                Optional.of("awa/all/a: it is not a valid record: the field " + why),
+                records.snapshot().all(type).get("a").problem());
     }
 
     @Test
