@@ -7,8 +7,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the files in a directory with mode, owner, size, time and name, but not their contents. */
@@ -24,12 +25,21 @@ public final class FileList {
         if (!Files.isDirectory(directory)) {
             return directory + " is not a directory\n";
         }
-        try (Stream<Path> files = Files.walk(directory, MAX_DEPTH)) {
-            return files.limit(MAX_FILES)
-                    .map(file -> line(directory, file))
-                    .collect(Collectors.joining("\n", directory + "\n", "\n"));
-        } catch (IOException | UncheckedIOException e) {
-            return "not available: " + e + "\n";
+        List<String> lines = new ArrayList<>();
+        add(lines, directory, directory, 0);
+        return directory + "\n" + String.join("\n", lines) + "\n";
+    }
+
+    /** Unlike {@link Files#walk}, continues after an entry that has vanished or is not readable. */
+    private static void add(List<String> lines, Path directory, Path file, int depth) {
+        lines.add(line(directory, file));
+        if (depth < MAX_DEPTH && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> entries = Files.list(file)) {
+                entries.takeWhile(entry -> lines.size() < MAX_FILES)
+                        .forEach(entry -> add(lines, directory, entry, depth + 1));
+            } catch (IOException | UncheckedIOException e) {
+                lines.add(directory.relativize(file) + " (" + e + ")");
+            }
         }
     }
 

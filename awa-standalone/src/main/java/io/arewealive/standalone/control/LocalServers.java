@@ -7,6 +7,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,12 +138,20 @@ final class LocalServers {
     private static Optional<Path> locked(Path process) throws IOException {
         try (DirectoryStream<Path> open = Files.newDirectoryStream(process.resolve("fd"))) {
             for (Path file : open) {
-                Path target = Files.readSymbolicLink(file);
-                if (target.endsWith(LOCK)) {
-                    return Optional.ofNullable(target.getParent());
+                Optional<Path> lock = target(file).filter(target -> target.endsWith(LOCK));
+                if (lock.isPresent()) {
+                    return lock.map(Path::getParent);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<Path> target(Path descriptor) throws IOException {
+        try {
+            return Optional.of(Files.readSymbolicLink(descriptor));
+        } catch (NoSuchFileException e) {
+            return Optional.empty(); // closed since the descriptors were listed
+        }
     }
 }
