@@ -107,7 +107,7 @@ public final class KnownPackages {
     /**
      * Stops a package, and deletes it when it is stopped.
      *
-     * @param timeout the limit of each request, and of the wait for a package that is blocked
+     * @param timeout the limit of each request, and of the repetitions of a refused deletion
      * @throws CommandFailed if it is not stopped in time; it is not deleted in that case
      */
     static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout, PackageWait wait) {
@@ -117,25 +117,25 @@ public final class KnownPackages {
             throw new CommandFailed(Exit.FAILED, "nothing was deleted: " + outcome.explain());
         }
         long begin = System.nanoTime();
-        awaitHalt(server, name, begin, timeout, wait);
+        awaitHalt(server, name, begin, wait);
         long halted = System.nanoTime();
         while (true) {
             Outcome deleted = new ServerPackages(server).change(id, PackageChange.delete(name), timeout);
             // A node that has not learned of the stop yet may claim the halted package, and releases it soon.
-            if (!deleted.isRefused(Refusal.INVALID) || since(halted).compareTo(timeout) > 0) {
+            if (!deleted.isRefused(Refusal.INVALID)
+                    || since(halted).compareTo(timeout) > 0
+                    || wait.isOver(PackageState.HALTED, since(begin))) {
                 return deleted;
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            awaitHalt(server, name, begin, timeout, wait);
+            awaitHalt(server, name, begin, wait);
         }
     }
 
-    private static void awaitHalt(Server server, String name, long begin, Duration timeout, PackageWait wait) {
+    private static void awaitHalt(Server server, String name, long begin, PackageWait wait) {
         PackageStatus now = existing(server, name);
         while (now.state() != PackageState.HALTED) {
-            boolean needsOperator =
-                    now.state() == PackageState.BLOCKED && since(begin).compareTo(timeout) > 0;
-            if (needsOperator || wait.isOver(now.state(), since(begin))) {
+            if (wait.givesUpStop(now.state(), desiredState(server, name).run(), since(begin))) {
                 throw new CommandFailed(
                         Exit.FAILED,
                         "package \"" + name + "\" is not stopped yet on "

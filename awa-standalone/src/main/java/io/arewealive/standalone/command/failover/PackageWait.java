@@ -12,17 +12,22 @@ final class PackageWait {
     /** Additional time for the writes and status checks around a stop. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
 
+    /** How long a stop may seem to need an operator, because the status lags behind the request. */
+    private static final Duration STATUS_LAG = Duration.ofSeconds(5);
+
     private final Duration limit;
+    private final Duration operatorLimit;
     private final boolean mayStopSlowly;
     private Duration slowStop = Duration.ZERO;
 
-    private PackageWait(Duration limit, boolean mayStopSlowly) {
+    private PackageWait(Duration limit, Duration operatorLimit, boolean mayStopSlowly) {
         this.limit = limit;
+        this.operatorLimit = operatorLimit;
         this.mayStopSlowly = mayStopSlowly;
     }
 
     static PackageWait atMost(Duration limit) {
-        return new PackageWait(limit, false);
+        return new PackageWait(limit, limit, false);
     }
 
     /** Waits for as long as the stop of a package and those of the packages after it may take. A {@link SlowStop} adds to that. */
@@ -32,11 +37,12 @@ final class PackageWait {
                         .stop()
                         .plus(EXTRA_TIME)
                         .plus(new PackageRelations(all).longestWait(name)),
+                STATUS_LAG,
                 all.values().stream().anyMatch(PackageDefinition::mayStopSlowly));
     }
 
     PackageWait plus(Duration more) {
-        return new PackageWait(limit.plus(more), mayStopSlowly);
+        return new PackageWait(limit.plus(more), operatorLimit, mayStopSlowly);
     }
 
     /** Notes the state of the package, and returns whether the command should give up. */
@@ -45,6 +51,12 @@ final class PackageWait {
             slowStop = elapsed;
         }
         return elapsed.compareTo(total()) > 0;
+    }
+
+    /** Like {@link #isOver}, but gives up early on a package that will not stop by itself: it is blocked, or was started again. */
+    boolean givesUpStop(PackageState state, boolean shouldRun, Duration elapsed) {
+        boolean needsOperator = shouldRun || state == PackageState.BLOCKED;
+        return isOver(state, elapsed) || (needsOperator && elapsed.compareTo(operatorLimit) > 0);
     }
 
     Duration total() {

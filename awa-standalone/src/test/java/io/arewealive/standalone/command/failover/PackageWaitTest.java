@@ -1,6 +1,8 @@
 package io.arewealive.standalone.command.failover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.failover.packages.records.PackageVariables;
 import io.arewealive.failover.PackageStatus.PackageState;
@@ -32,6 +34,18 @@ class PackageWaitTest {
     @Test
     void explicitLimitAlsoEndsTheWaitForASlowStop() {
         assertEquals(3, lastSecond(PackageWait.atMost(Duration.ofSeconds(3)), 300));
+    }
+
+    @Test
+    void stopThatNeedsAnOperatorIsAwaitedOnlyWithAnExplicitLimit() {
+        var wait = PackageWait.forStop("db", Map.of());
+        var later = Duration.ofSeconds(6);
+
+        assertFalse(wait.givesUpStop(PackageState.BLOCKED, true, Duration.ofSeconds(5)));
+        assertFalse(wait.givesUpStop(PackageState.HALTING, false, later));
+        assertTrue(wait.givesUpStop(PackageState.BLOCKED, false, later));
+        assertTrue(wait.givesUpStop(PackageState.HALTING, true, later));
+        assertFalse(PackageWait.atMost(Duration.ofMinutes(1)).givesUpStop(PackageState.BLOCKED, false, later));
     }
 
     private static int lastSecond(PackageWait wait, int haltingSeconds) {
