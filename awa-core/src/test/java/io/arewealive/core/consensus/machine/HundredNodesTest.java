@@ -36,6 +36,7 @@ class HundredNodesTest {
         assertRestAndFaults(new LargeCluster(1_000, 1));
     }
 
+    /** With 50 nodes, some observers beside the quorum find a source of the log so late that they seem to return from a partition. */
     @ParameterizedTest
     @CsvSource({"50, 3", "100, 3", "200, 4"})
     void partitionIsShownOnBothSides(int size, int seconds) {

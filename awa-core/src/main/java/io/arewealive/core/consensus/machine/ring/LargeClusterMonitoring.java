@@ -67,7 +67,8 @@ public final class LargeClusterMonitoring implements MachinePart {
             Membership voters,
             Optional<NodeId> lastLeader,
             boolean isLeader,
-            boolean hasQuorum) {}
+            boolean hasQuorum,
+            boolean isRejoining) {}
 
     public LargeClusterMonitoring(
             MachineContext context,
@@ -230,7 +231,8 @@ public final class LargeClusterMonitoring implements MachinePart {
                 context.raft().membership(),
                 context.member().leaderContact().map(LocalMember.LeaderContact::leader),
                 context.isLeader(),
-                hasQuorum());
+                hasQuorum(),
+                quorumReturn.isRejoining());
     }
 
     @Override

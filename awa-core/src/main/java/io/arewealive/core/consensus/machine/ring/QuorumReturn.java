@@ -6,6 +6,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -25,6 +26,9 @@ final class QuorumReturn {
 
     /** The nodes that were cut off together with this one, and that the log still has offline. They count as online while they keep returning. */
     private final Set<NodeId> awaited = new HashSet<>();
+
+    /** The nodes that this one had lost while the log has them online. If the log loses them all, this node was on the side of the quorum. */
+    private final Set<NodeId> otherSide = new HashSet<>();
 
     private long healedNanos;
     private long untilNanos;
@@ -82,15 +86,19 @@ final class QuorumReturn {
     /** Call before the failure decisions are taken over. */
     void updateOwnSide() {
         long now = context.nanos();
-        boolean isHealing = isRejoining() && hasSeenPartition();
+        List<NodeId> lost = isRejoining() ? lostOnlyHere() : List.of();
+        boolean isHealing = !lost.isEmpty();
         if (isHealing) {
             healedNanos = now;
         }
+        otherSide.addAll(lost);
+        otherSide.removeIf(node -> !context.isOnlineInLog(node));
         if (awaited.removeIf(node -> !isUnreachableInLog(node)) || isHealing) {
             untilNanos = now + MAX_GAP_NANOS;
         }
-        if (now - untilNanos >= 0 || now - healedNanos >= MAX_WAIT_NANOS) {
+        if (otherSide.isEmpty() || now - untilNanos >= 0 || now - healedNanos >= MAX_WAIT_NANOS) {
             awaited.clear();
+            otherSide.clear();
         } else if (isRejoining() || !context.isOnlineInLog(context.self())) {
             // Losses that are recorded after the return of this node are news.
             context.liveness().in(NodeState.ONLINE).stream()
@@ -99,9 +107,11 @@ final class QuorumReturn {
         }
     }
 
-    /** A node that was merely paused knows nothing about the others. */
-    private boolean hasSeenPartition() {
-        return context.liveness().in(NodeState.OFFLINE).stream().anyMatch(context::isOnlineInLog);
+    /** Returns none if this node was merely paused: it knows nothing about the others. */
+    private List<NodeId> lostOnlyHere() {
+        return context.liveness().in(NodeState.OFFLINE).stream()
+                .filter(context::isOnlineInLog)
+                .toList();
     }
 
     private boolean isUnreachableInLog(NodeId node) {
