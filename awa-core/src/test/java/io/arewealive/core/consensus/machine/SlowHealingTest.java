@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the end of a partition of a large cluster, when many nodes need new connections at once and their handshakes are slow. */
+/** Tests the end of a partition when handshakes or the merge of the views are slow. */
 class SlowHealingTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -99,5 +99,23 @@ class SlowHealingTest {
         return cluster.localChanges(side).stream()
                 .filter(change -> change.contains("is offline"))
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 8, 14})
+    void followersFindEachOtherBeforeTheViewsHaveMerged(int size) {
+        var cluster = new LargeCluster(size, 1);
+        List<Integer> follower = cluster.voters().stream()
+                .filter(voter -> voter != cluster.local.leader())
+                .limit(1)
+                .toList();
+        cluster.partition(follower);
+        cluster.local.run(Duration.ofSeconds(4));
+        cluster.assertShown(cluster.allExcept(follower), follower, OFFLINE);
+
+        cluster.local.postponesViews = true;
+        cluster.local.heal();
+
+        cluster.await(Duration.ofMillis(2_500), cluster.all(), cluster.all(), ONLINE);
     }
 }

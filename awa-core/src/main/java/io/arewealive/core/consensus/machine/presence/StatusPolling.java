@@ -190,7 +190,18 @@ public final class StatusPolling implements MachinePart {
                     .forEach(this::ask);
         }
         searchView();
+        askReturnedNodes();
         distant.takeTurn().forEach(node -> ask(node, Message.Ping.FIRST_MEASUREMENT + ++lastRequest));
+    }
+
+    /** After a partition, two followers would otherwise meet only when their views have merged, which may take several attempts. */
+    private void askReturnedNodes() {
+        if (context.raft().quorum() && !context.topology().isLargeCluster()) {
+            context.liveness().in(NodeState.OFFLINE).stream()
+                    .filter(node -> context.isOnlineInLog(node)
+                            && !context.topology().view().contains(node))
+                    .forEach(this::ask);
+        }
     }
 
     /** The members of a large cluster send nothing to a node whose row has been deleted, unless it asks. */
