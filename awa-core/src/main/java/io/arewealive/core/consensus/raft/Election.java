@@ -59,9 +59,12 @@ final class Election {
 
     /** Whether the current campaign also asks for the vote of the database. */
     private boolean asksDatabase;
+    /** Until when the candidate that has the vote of this node is expected to win. */
+    private long winnerDeadline;
 
     Election(Replica replica) {
         this.replica = replica;
+        winnerDeadline = replica.now;
         deadline = firstDeadline(replica);
     }
 
@@ -87,6 +90,14 @@ final class Election {
     /** Returns whether several rounds have failed to find or elect a leader. */
     boolean isStuck() {
         return rounds > 2;
+    }
+
+    /** Returns whether this node has just voted for another one, which a later term would unseat. */
+    boolean awaitsWinner() {
+        return replica.now < winnerDeadline
+                && replica.vote()
+                        .filter(node -> !node.equals(replica.self) && !replica.suspects.contains(node))
+                        .isPresent();
     }
 
     void reachable(List<NodeId> nodes) {
@@ -243,6 +254,7 @@ final class Election {
                 && replica.log.isCoveredBy(message.lastIndex(), message.lastTerm());
         if (grant && replica.vote().isEmpty()) {
             replica.voteFor(from);
+            winnerDeadline = replica.now + replica.timingNanos.electionMin();
             replica.role = replica.passiveRole();
             restart();
         }

@@ -231,6 +231,7 @@ public final class RaftMachine {
         if (leadership.isEmpty()
                 && !replica.hasLiveLeader()
                 && !replica.isInstalling()
+                && !election.awaitsWinner()
                 && replica.database.isAhead(loaded.head())) {
             replica.adopt(loaded.head().log(), loaded.log());
             replica.role = replica.passiveRole();

@@ -26,6 +26,7 @@ class DatabaseElectionTest {
     private static final long MILLI = 1_000_000;
     private static final RaftInput APPLIED = new RaftInput.DatabaseWritten(LogWrite.Result.APPLIED);
     private static final LogHead SAME = head(2, 2, 2, 2);
+    private static final LogHead LONGER = head(2, 3, 2, 3);
 
     private OneMachine node;
 
@@ -111,20 +112,25 @@ class DatabaseElectionTest {
     @Test
     void adoptsALongerLogAndThenCampaigns() {
         start(QuorumRule.DATABASE, 1);
-        LogHead longer = head(2, 3, 2, 3);
-        assertEquals(List.of(), writes(read(longer, true)));
+        assertEquals(List.of(), writes(read(LONGER, true)));
 
-        node.run(new RaftInput.DatabaseLoaded(
-                longer,
-                new RecoveredState(
-                        HardState.INITIAL,
-                        3,
-                        new SnapshotMeta(3, 2, node.view().membership()),
-                        Bytes.EMPTY,
-                        List.of())));
+        loadEntryThree();
 
         assertEquals(3, node.view().applied());
         assertEquals(1, writes(pass(0)).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 999, 9", "false, 1000, 10", "true, 0, 10"})
+    void adoptionDoesNotUnseatTheCandidateOfThisNode(boolean isCandidateLost, long millis, long term) {
+        start(QuorumRule.WHEEL, 1, 2, 3);
+        node.receiveAndWrite(2, new RaftMessage.Vote(9, 3, 2, true));
+        node.run(new RaftInput.Suspect(id(2), isCandidateLost));
+        node.advance(millis * MILLI);
+
+        loadEntryThree();
+
+        assertEquals(term, node.view().term());
     }
 
     @Test
@@ -251,6 +257,12 @@ class DatabaseElectionTest {
                         List.of(command(2, 2))));
         node.advance(500 * MILLI);
         node.run(new RaftInput.DatabaseUse(true, true, false, false, 50));
+    }
+
+    private void loadEntryThree() {
+        var snapshot = new SnapshotMeta(3, 2, node.view().membership());
+        node.run(new RaftInput.DatabaseLoaded(
+                LONGER, new RecoveredState(HardState.INITIAL, 3, snapshot, Bytes.EMPTY, List.of())));
     }
 
     private void lead(QuorumRule rule, int... voters) {
