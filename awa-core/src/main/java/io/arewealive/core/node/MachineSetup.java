@@ -96,9 +96,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
     }
 
     LeaseChoice.Setup leaseChoice() {
-        boolean isOwnOpen = LeaseTimes.leavesChoice(config.clusterSeed());
-        return LeaseChoice.Setup.of(
-                settings -> isOwnOpen && LeaseTimes.leavesChoice(settings), new CpuGroup(Path.of("/")).limit());
+        return LeaseChoice.Setup.of(new LeaseTimes(config)::leavesChoice, new CpuGroup(Path.of("/")).limit());
     }
 
     private NodeSetup.FirstWait firstWait() {

@@ -43,8 +43,15 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
         return snapshot.longLease().map(configured::lengthenedTo).orElse(configured);
     }
 
-    /** Returns whether these settings state neither a lease nor a profile, so that a node may choose a long one. */
-    public static boolean leavesChoice(Map<String, String> settings) {
+    /**
+     * Returns whether this node may choose a long lease under these cluster-wide settings. A lease of its own that the cluster has yet to adopt
+     * leaves the choice, or the node would have the short default during a rollout.
+     */
+    public boolean leavesChoice(Map<String, String> cluster) {
+        return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));
+    }
+
+    private static boolean statesNoLease(Map<String, String> settings) {
         return !settings.containsKey(KEY) && !settings.containsKey(PROFILE_KEY);
     }
 
