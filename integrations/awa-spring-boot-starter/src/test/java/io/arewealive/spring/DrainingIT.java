@@ -108,16 +108,17 @@ class DrainingIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"task, false", "task, true", "job, false"})
+    @CsvSource({"task, false", "task, true", "shared task, false", "job, false"})
     void interruptedWorkInCodeEndsBeforeBeansAreClosed(String kind, boolean wasStopped) {
         List<String> steps = new CopyOnWriteArrayList<>();
         try (var applications = new Applications()) {
-            var context = applications.start(List.of(Tenants.class), "awa.first=true", "awa.lease=1m");
+            var context = applications.start(List.of(Tenants.class, Poller.class), "awa.first=true", "awa.lease=1m");
             context.getBeanFactory().registerDependentBean("awa", context.getBeanNamesForType(Tenants.class)[0]);
             Tenants tenants = context.getBean(Tenants.class);
             Awa node = context.getBean(Awa.class);
-            if (kind.equals("task")) {
-                node.leadership("export").whileLeader(token -> workAndCleanUp(tenants, steps));
+            if (kind.endsWith("task")) {
+                node.leadership(kind.equals("task") ? "export" : "application")
+                        .whileLeader(token -> workAndCleanUp(tenants, steps));
             } else {
                 JobOptions options = JobOptions.DEFAULT.withStopTimeout(Duration.ofMillis(100));
                 node.schedule(

@@ -57,7 +57,8 @@ final class LeaderTaskRun implements StoppableListener {
     /** The leadership may have been lost while earlier listeners were called. */
     private synchronized void start(long token) {
         if (isLeader) {
-            Thread thread = threads.single("awa-task-" + threads.node() + "-" + name, () -> run(token));
+            Thread thread = threads.single(
+                    "awa-task-" + threads.node() + "-" + name, () -> participation.runTask(() -> run(token)));
             running = Optional.of(thread);
             thread.start();
         }

@@ -56,6 +56,9 @@ public final class LeadershipController {
     /** The participations with a stop timeout, for which a closing node waits. */
     private final Set<Participation> awaited = ConcurrentHashMap.newKeySet();
 
+    /** The threads of the running tasks, also of participations that are closed. */
+    private final Map<Thread, Participation> runningTasks = new ConcurrentHashMap<>();
+
     private final CallbackPool callbacks;
 
     private final Drivers drivers;
@@ -329,6 +332,15 @@ public final class LeadershipController {
         });
     }
 
+    void runTask(Participation part, Runnable task) {
+        runningTasks.put(Thread.currentThread(), part);
+        try {
+            task.run();
+        } finally {
+            runningTasks.remove(Thread.currentThread());
+        }
+    }
+
     void withdraw(Participation part) {
         if (participations.remove(part.name(), part)) {
             submit(() -> leaderships.withdraw(part.name()));
@@ -402,10 +414,11 @@ public final class LeadershipController {
         finish(List.copyOf(awaited), action);
     }
 
-    /** Closes the leaderships that have a task, and waits for these tasks. */
+    /** Closes the leaderships that have a task, and waits for all tasks, even if their leadership was closed before. */
     public void finishTasks(Duration stopTimeout) {
         finish(
-                participations.values().stream()
+                Stream.concat(participations.values().stream(), runningTasks.values().stream())
+                        .distinct()
                         .filter(part -> part.prepareEndOfTasks(stopTimeout))
                         .toList(),
                 () -> {});

@@ -257,6 +257,10 @@ public final class Participation implements Leadership {
         addListener(new LeaderTaskRun(this, task, threads));
     }
 
+    void runTask(Runnable task) {
+        controller.runTask(this, task);
+    }
+
     boolean isClosed() {
         return closed;
     }
@@ -354,6 +358,7 @@ public final class Participation implements Leadership {
         boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();
         if (hasTask && stopTimeout.isEmpty()) {
             setStopTimeout(time);
+            stopTimeout = Optional.of(time); // also if this is closed
         }
         return hasTask;
     }
