@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SlowLeaderWorkIT {
 
@@ -112,18 +114,25 @@ class SlowLeaderWorkIT {
         }
     }
 
-    @Test
-    void closeKeepsTheLeadershipForTheStopTimeout() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shutdownKeepsTheLeadershipForTheStopTimeout(boolean isClosedFirst) throws InterruptedException {
         var steps = new Phaser(2);
         try (var instances = new Instances()) {
             Awa next = instances.join("next");
             Awa closing = instances.join("closing");
             Leadership leadership = closing.leadership("export");
-            leadership.setStopTimeout(Duration.ofMinutes(5));
             leadership.whileLeader(token -> steps.arriveAndAwaitAdvance());
             awaiting().until(() -> steps.getArrivedParties() == 1);
 
-            var closed = CompletableFuture.runAsync(closing::close, work -> new Thread(work).start());
+            Runnable shutdown = closing::close;
+            if (isClosedFirst) {
+                leadership.close();
+                shutdown = () -> closing.failover().finishLeaderTasks(Duration.ofMinutes(5));
+            } else {
+                leadership.setStopTimeout(Duration.ofMinutes(5));
+            }
+            var closed = CompletableFuture.runAsync(shutdown, work -> new Thread(work).start());
             boolean overlaps =
                     next.leadership("export").awaitLeadership(Leadership.DEFAULT_STOP_TIMEOUT.plusSeconds(4));
             steps.arrive();

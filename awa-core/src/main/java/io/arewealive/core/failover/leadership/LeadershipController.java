@@ -332,6 +332,11 @@ public final class LeadershipController {
         });
     }
 
+    /** Gives more time to the tasks of a closed participation, whose stop may begin only with the next evaluation. */
+    void extendStop(String name, Duration time) {
+        submit(() -> afterDecisions.add(() -> leaderships.extendStop(name, time)));
+    }
+
     void runTask(Participation part, Runnable task) {
         runningTasks.put(Thread.currentThread(), part);
         try {

@@ -358,7 +358,10 @@ public final class Participation implements Leadership {
         boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();
         if (hasTask && stopTimeout.isEmpty()) {
             setStopTimeout(time);
-            stopTimeout = Optional.of(time); // also if this is closed
+            if (closed) {
+                stopTimeout = Optional.of(time);
+                controller.extendStop(name, time);
+            }
         }
         return hasTask;
     }

@@ -252,6 +252,13 @@ final class HeldLeadership {
         }
     }
 
+    /** Keeps the lease for at least this time from the beginning of the stop, unless it has been given up already. */
+    void extendStop(Duration time, long nowNanos) {
+        if (stage == Stage.STOPPING && isKept(nowNanos)) {
+            keptUntilNanos = stoppingSinceNanos + Math.max(keptUntilNanos - stoppingSinceNanos, time.toNanos());
+        }
+    }
+
     /** Returns whether the lease is renewed at this time. While work stops, that is so only after a handover, not after a loss. */
     boolean isKept(long nanos) {
         return stage == Stage.HOLDING || (stage == Stage.STOPPING && nanos - keptUntilNanos < 0);

@@ -127,6 +127,11 @@ public final class LeadershipRules {
         findCandidate(name).ifPresent(candidate -> candidate.setStopTimeout(time));
     }
 
+    /** Raises that time for a stop that has begun, if its lease is still renewed. */
+    public void extendStop(String name, Duration time) {
+        find(name, unused -> true).ifPresent(leadership -> leadership.extendStop(time, nowNanos));
+    }
+
     /** Extends the time that hooks and packages on this node may take to stop then. The lease is renewed for that long. */
     public void extendHandover(String name, Duration handover) {
         findCandidate(name).ifPresent(candidate -> candidate.extendHandover(handover));

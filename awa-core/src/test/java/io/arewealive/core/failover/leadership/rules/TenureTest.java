@@ -94,6 +94,19 @@ class TenureTest {
         assertEquals("its lease has ended", first(Decision.Stop.class).why());
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, 26, 18 Renew", "26, 1, 18 Renew", "5, 26, ''"})
+    void stopIsExtendedOnlyWhileItsLeaseIsKept(int first, int later, String expected) {
+        rules.setStopTimeout(TASK, Duration.ofSeconds(first));
+        until(1);
+        rules.resign(TASK, Duration.ofSeconds(59), nanos);
+        until(10);
+
+        rules.extendStop(TASK, Duration.ofSeconds(later));
+
+        assertEquals(expected, until(30));
+    }
+
     @Test
     void resignationKeepsTheLeaseForTheStopTimeoutAndReleasesItOnlyAfterTheStop() {
         rules.setStopTimeout(TASK, Duration.ofSeconds(26));
