@@ -282,6 +282,13 @@ public final class MachineContext {
                 .isPresent();
     }
 
+    /** Returns the nodes that this one has lost, although they are online according to the log. */
+    public List<NodeId> lostOnlyHere() {
+        return liveness().in(NodeState.OFFLINE).stream()
+                .filter(this::isOnlineInLog)
+                .toList();
+    }
+
     /**
      * Returns whether a node that has not been heard yet is probably running. If there is a view, the log counts only for nodes that have come
      * online since this one started: it is outdated after a restart of the whole cluster.

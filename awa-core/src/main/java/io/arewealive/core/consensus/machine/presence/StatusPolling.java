@@ -197,9 +197,8 @@ public final class StatusPolling implements MachinePart {
     /** After a partition, two followers would otherwise meet only when their views have merged, which may take several attempts. */
     private void askReturnedNodes() {
         if (context.raft().quorum() && !context.topology().isLargeCluster()) {
-            context.liveness().in(NodeState.OFFLINE).stream()
-                    .filter(node -> context.isOnlineInLog(node)
-                            && !context.topology().view().contains(node))
+            context.lostOnlyHere().stream()
+                    .filter(node -> !context.topology().view().contains(node))
                     .forEach(this::ask);
         }
     }

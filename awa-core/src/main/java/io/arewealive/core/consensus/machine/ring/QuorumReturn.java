@@ -86,7 +86,7 @@ final class QuorumReturn {
     /** Call before the failure decisions are taken over. */
     void updateOwnSide() {
         long now = context.nanos();
-        List<NodeId> lost = isRejoining() ? lostOnlyHere() : List.of();
+        List<NodeId> lost = isRejoining() ? context.lostOnlyHere() : List.of();
         boolean isHealing = !lost.isEmpty();
         if (isHealing) {
             healedNanos = now;
@@ -108,12 +108,6 @@ final class QuorumReturn {
     }
 
     /** Returns none if this node was merely paused: it knows nothing about the others. */
-    private List<NodeId> lostOnlyHere() {
-        return context.liveness().in(NodeState.OFFLINE).stream()
-                .filter(context::isOnlineInLog)
-                .toList();
-    }
-
     private boolean isUnreachableInLog(NodeId node) {
         return context.state()
                 .nodeCondition(node)
