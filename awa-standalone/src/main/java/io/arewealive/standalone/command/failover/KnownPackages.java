@@ -135,7 +135,10 @@ public final class KnownPackages {
     private static void awaitHalt(Server server, String name, long begin, PackageWait wait) {
         PackageStatus now = existing(server, name);
         while (now.state() != PackageState.HALTED) {
-            if (wait.givesUpStop(now.state(), desiredState(server, name).run(), since(begin))) {
+            boolean isStartedAgain = find(server, PackageRecords.DESIRED_STATES, name)
+                    .filter(DesiredPackageState::run)
+                    .isPresent();
+            if (wait.givesUpStop(now.state(), isStartedAgain, since(begin))) {
                 throw new CommandFailed(
                         Exit.FAILED,
                         "package \"" + name + "\" is not stopped yet on "
