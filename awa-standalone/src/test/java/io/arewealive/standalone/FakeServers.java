@@ -111,8 +111,8 @@ public final class FakeServers implements Servers {
 
     private Server server() {
         var server = Mockito.mock(Server.class);
-        when(server.status()).thenReturn(status);
-        when(server.refreshStatus(any())).thenReturn(status);
+        when(server.status()).then(call -> status);
+        when(server.refreshStatus(any())).then(call -> status);
         when(server.nodes()).thenReturn(nodes);
         when(server.keyValue()).thenReturn(keyValue);
         when(server.log())
