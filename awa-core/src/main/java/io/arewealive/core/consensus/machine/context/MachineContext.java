@@ -282,7 +282,10 @@ public final class MachineContext {
                 .isPresent();
     }
 
-    /** Returns the nodes that this one has lost, although they are online according to the log. */
+    /**
+     * Returns the nodes that this one has lost, although they are online according to the log. Returns none if this node was merely paused: it knows
+     * nothing about the others.
+     */
     public List<NodeId> lostOnlyHere() {
         return liveness().in(NodeState.OFFLINE).stream()
                 .filter(this::isOnlineInLog)

@@ -107,7 +107,6 @@ final class QuorumReturn {
         }
     }
 
-    /** Returns none if this node was merely paused: it knows nothing about the others. */
     private boolean isUnreachableInLog(NodeId node) {
         return context.state()
                 .nodeCondition(node)
