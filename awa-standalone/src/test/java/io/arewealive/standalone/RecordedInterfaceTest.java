@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.jmx.Server;
+import io.arewealive.show.Columns;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
@@ -12,11 +13,8 @@ import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
-import java.net.URISyntaxException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
@@ -35,6 +33,8 @@ class RecordedInterfaceTest {
     private static final Pattern OBJECT = Pattern.compile(
             "(?m)^(\\w+)\\s+(?:OBJECT-TYPE|OBJECT IDENTIFIER|NOTIFICATION-TYPE|MODULE-IDENTITY)\\b.*?::=\\s*\\{([^}]*)}",
             Pattern.DOTALL);
+
+    private static final Pattern METRIC = Pattern.compile("\\bawa_[a-z_]+");
 
     /** Modifiers that do not affect callers. */
     private static final String COMPATIBLE = "\\b(abstract|default|final|synchronized) ";
@@ -103,8 +103,8 @@ class RecordedInterfaceTest {
     @Test
     void keepsPublicJavaApi() throws Exception {
         var members = new TreeSet<String>();
-        for (Class<?> type : classes(Awa.class, Server.class)) {
-            if (isPublic(type)) {
+        for (Class<?> type : ModuleClasses.of(Awa.class, Server.class)) {
+            if (isPublic(type) && !type.getPackageName().equals("io.arewealive.internal")) {
                 members.add(type.getName());
                 Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
                         .forEach(parent -> members.add(type.getName() + " is a " + parent.getName()));
@@ -120,6 +120,30 @@ class RecordedInterfaceTest {
         RecordedInterface.check("java", members);
     }
 
+    /** JSON fields and the rows of MBean tables are derived from these columns, including the rows that a test server does not have. */
+    @Test
+    void keepsColumns() throws Exception {
+        var found = new TreeSet<String>();
+        for (Class<?> type : ModuleClasses.of(Awa.class, Server.class)) {
+            for (Field field : type.getDeclaredFields()) {
+                if (Modifier.isStatic(field.getModifiers()) && field.getType() == Columns.class) {
+                    field.setAccessible(true);
+                    var columns = (Columns<?>) field.get(null);
+                    columns.all().forEach(each -> found.add(columns.name() + "." + each.name() + " " + each.kind()));
+                }
+            }
+        }
+        RecordedInterface.check("columns", found);
+    }
+
+    /** MetricsIT in awa-http checks that this page lists exactly the metrics that exist. */
+    @Test
+    void keepsMetrics() throws IOException {
+        var names = new TreeSet<String>();
+        METRIC.matcher(Files.readString(Path.of("../docs/http.md"))).results().forEach(each -> names.add(each.group()));
+        RecordedInterface.check("metrics", names);
+    }
+
     private static boolean isPublic(Class<?> type) {
         return Modifier.isPublic(type.getModifiers())
                 && (type.getDeclaringClass() == null || isPublic(type.getDeclaringClass()));
@@ -132,7 +156,7 @@ class RecordedInterfaceTest {
     @Test
     void keepsConstantsOfCore() throws Exception {
         var present = new TreeSet<String>();
-        for (Class<?> type : classes(Awa.class, Catalogue.class, Main.class, Server.class)) {
+        for (Class<?> type : ModuleClasses.of(Awa.class, Catalogue.class, Main.class, Server.class)) {
             if (type.isEnum()) {
                 List<String> constants = Arrays.stream(type.getEnumConstants())
                         .map(each -> ((Enum<?>) each).name())
@@ -143,32 +167,5 @@ class RecordedInterfaceTest {
             }
         }
         RecordedInterface.check("constants", present);
-    }
-
-    /** Returns all classes in the archives or directories that contain the given ones. */
-    private static List<Class<?>> classes(Class<?>... samples)
-            throws IOException, URISyntaxException, ClassNotFoundException {
-        var all = new ArrayList<Class<?>>();
-        for (Class<?> sample : samples) {
-            Path source = Path.of(
-                    sample.getProtectionDomain().getCodeSource().getLocation().toURI());
-            try (var system =
-                    Files.isDirectory(source) ? null : FileSystems.newFileSystem(source, (ClassLoader) null)) {
-                Path root = system == null ? source : system.getPath("/");
-                try (Stream<Path> files = Files.walk(root)) {
-                    for (Path each : files.filter(file -> file.toString().endsWith(".class"))
-                            .filter(file -> !file.toString().endsWith("-info.class"))
-                            .sorted()
-                            .toList()) {
-                        String name = root.relativize(each)
-                                .toString()
-                                .replace('/', '.')
-                                .replaceAll("\\.class$", "");
-                        all.add(Class.forName(name, false, sample.getClassLoader()));
-                    }
-                }
-            }
-        }
-        return all;
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.MBeanFeatureInfo;
@@ -68,6 +69,7 @@ class RecordedInterfaceIT {
             leadership list
             leadership show master
             schedule list
+            lock list
             rehearse db-1
             exec list
             exec test hello
@@ -87,8 +89,18 @@ class RecordedInterfaceIT {
             node delete db-2
             """;
 
+    /** Objects that exist in only some runs. The list of columns covers the rows among them. */
+    private static final Pattern TIMING_DEPENDENT = Pattern.compile(
+            "\\.(details|maintenance)\\.|\\.(outages|unwatched)\\[]|^(status|services stop): \\.actions\\[]");
+
     @TempDir
     private Path home;
+
+    /** The fields that had a value, with its type. Whether an optional field has a value can depend on timing. */
+    private final SortedSet<String> fields = new TreeSet<>();
+
+    /** All fields, including those that were null or empty. */
+    private final SortedSet<String> names = new TreeSet<>();
 
     @Test
     void keepsJsonFieldsAndBeans() throws Exception {
@@ -97,7 +109,7 @@ class RecordedInterfaceIT {
             box.start("--first").awaitServing();
             await().atMost(Box.LONGEST)
                     .until(() -> box.awa("services", "status").out().contains("web"));
-            var fields = new TreeSet<String>();
+
             Box.Result scheduled = box.awa(
                     "check",
                     "schedule",
@@ -120,10 +132,11 @@ class RecordedInterfaceIT {
                 if (command.equals("action list")) {
                     endAction(box.directory().resolve("stopping"));
                 }
-                addFields(kind(command), result, fields);
+                addFields(kind(command), result);
             }
-            addFields("status", box.awa("status", "--json"), fields);
-            RecordedInterface.check("json", fields);
+            addFields("status", box.awa("status", "--json"));
+            RecordedInterface.checkNoneRemoved("json", fields);
+            RecordedInterface.check("json-fields", names);
             RecordedInterface.check("mbeans", beans(box.data()));
         }
     }
@@ -166,20 +179,23 @@ class RecordedInterfaceIT {
                 .collect(Collectors.joining(" "));
     }
 
-    private static void addFields(String command, Box.Result result, SortedSet<String> fields) {
+    private void addFields(String command, Box.Result result) {
         String text = result.out().isBlank() ? result.err() : result.out();
         try (var reader = Json.createReader(new StringReader(text))) {
-            add(command + ": ", reader.readValue(), fields);
+            add(command + ": ", reader.readValue());
         } catch (JsonException e) {
             throw new AssertionError(command + " printed no JSON: " + result, e);
         }
     }
 
-    private static void add(String place, JsonValue value, SortedSet<String> fields) {
+    private void add(String place, JsonValue value) {
+        if (place.matches(".*\\w") && !TIMING_DEPENDENT.matcher(place).find()) {
+            names.add(place);
+        }
         if (value instanceof JsonObject object) {
-            object.forEach((key, each) -> add(place + "." + key, each, fields));
+            object.forEach((key, each) -> add(place + "." + key, each));
         } else if (value instanceof JsonArray array) {
-            array.forEach(each -> add(place + "[]", each, fields));
+            array.forEach(each -> add(place + "[]", each));
         } else if (value != JsonValue.NULL) {
             fields.add(place + " "
                     + switch (value.getValueType()) {
