@@ -106,11 +106,16 @@ final class Box implements AutoCloseable {
 
     /** Starts the server through another program, which must replace itself with the server, as {@code exec} does. */
     Box startBy(List<String> program, String... options) {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(Launcher.command(
+                Stream.concat(Stream.of("server"), Stream.of(options)).toArray(String[]::new)));
+        return startCommand(command);
+    }
+
+    /** Starts any program that runs the node, such as another release or an application. */
+    Box startCommand(List<String> command) {
         starts++;
         try {
-            List<String> command = new ArrayList<>(program);
-            command.addAll(Launcher.command(
-                    Stream.concat(Stream.of("server"), Stream.of(options)).toArray(String[]::new)));
             ProcessBuilder server = Launcher.builder(directory, command)
                     .redirectErrorStream(true)
                     .redirectOutput(logFile().toFile());

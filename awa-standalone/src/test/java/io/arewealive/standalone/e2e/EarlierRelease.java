@@ -1,8 +1,12 @@
 package io.arewealive.standalone.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -13,16 +17,30 @@ import java.util.stream.Stream;
  * @param launcher its {@code bin/awa}
  */
 record EarlierRelease(Path launcher) {
-    private static final String LAUNCHER = "awa-standalone/target/awa/bin/awa";
+    /** The previous release, to which a cluster must be able to roll back. */
+    static final String PREVIOUS = "159dc12c";
 
-    /** Builds a commit of this source tree, unless {@code -Dtest.releases} names a directory in which it has been built under its name. */
-    static EarlierRelease build(String commit, Path directory) throws Exception {
-        String given = System.getProperty("test.releases", "");
-        if (!given.isEmpty()) {
-            return new EarlierRelease(Path.of(given, commit, LAUNCHER));
+    /** Builds a commit of this source tree, or reuses its build in {@code target/releases} or in the directory {@code -Dtest.releases}. */
+    static EarlierRelease build(String commit) throws Exception {
+        Path releases = Files.createDirectories(Path.of(System.getProperty("test.releases", "target/releases")))
+                .toAbsolutePath();
+        Path launcher = releases.resolve(commit).resolve("awa-standalone/target/awa/bin/awa");
+        // Test classes run in parallel JVMs. Closing the channel releases the lock.
+        try (var channel =
+                FileChannel.open(releases.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            channel.lock();
+            if (!Files.exists(launcher)) {
+                run("src/build/build-release", commit, releases.resolve(commit).toString());
+            }
         }
-        run("src/build/build-release", commit, directory.toString());
-        return new EarlierRelease(directory.resolve(LAUNCHER));
+        return new EarlierRelease(launcher);
+    }
+
+    /** Builds the previous release, or skips the test in a checkout without history. On a CI server, .ci/compare-api fails in that case. */
+    static EarlierRelease previous() throws Exception {
+        Box.Result found = Launcher.run(Path.of("."), List.of("sh", "-c", "git cat-file -e " + PREVIOUS));
+        assumeTrue(found.code() == 0, "this checkout lacks commit " + PREVIOUS + "; run git fetch --unshallow");
+        return build(PREVIOUS);
     }
 
     /** Starts a server of this release for the first time. */
@@ -36,9 +54,9 @@ record EarlierRelease(Path launcher) {
 
     /** Starts a server of this release. One that has data needs no option. */
     void startWith(Box box, String... options) {
-        List<String> program = List.of(
-                "sh", "-c", "until [ \"$1\" = server ]; do shift; done; exec \"$0\" \"$@\"", launcher.toString());
-        box.startBy(program, options).awaitServing();
+        box.startCommand(Stream.concat(Stream.of(launcher.toString(), "server"), Stream.of(options))
+                        .toList())
+                .awaitServing();
     }
 
     Box.Result awa(Box box, String... arguments) {

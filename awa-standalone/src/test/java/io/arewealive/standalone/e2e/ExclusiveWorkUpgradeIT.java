@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 @ParameterizedClass
-@ValueSource(strings = {"bd1f8b54", "bd9d5501", "403d4884"})
+@ValueSource(strings = {"bd1f8b54", "bd9d5501", "403d4884", EarlierRelease.PREVIOUS})
 class ExclusiveWorkUpgradeIT {
 
     /** Each run takes longer than the interval, so one is almost always in progress. A lock of the kernel shows an overlap. */
@@ -69,9 +69,6 @@ class ExclusiveWorkUpgradeIT {
             }
             """;
 
-    @TempDir
-    private static Path releases;
-
     private static EarlierRelease earlier;
 
     @Parameter
@@ -84,7 +81,7 @@ class ExclusiveWorkUpgradeIT {
 
     @BeforeParameterizedClassInvocation
     static void build(String commit) throws Exception {
-        earlier = EarlierRelease.build(commit, releases.resolve(commit));
+        earlier = EarlierRelease.build(commit);
     }
 
     /** Each server runs the package when it ends, and the package moves between the versions in both directions. */

@@ -174,7 +174,7 @@ class ReplacedInstancesIT {
 
     @Test
     void rollingUpdateLeadsFromAnEarlierReleaseAndBack() throws Exception {
-        var earlier = Optional.of(EarlierRelease.build("bd1f8b54", home.resolve("release")));
+        var earlier = Optional.of(EarlierRelease.build("bd1f8b54"));
         deployment.release = earlier;
         Service service = deployment.deploy(Deployment.Discovery.DATABASE);
 

@@ -30,19 +30,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 @ParameterizedClass
-@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501", "403d4884"})
+@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501", "403d4884", EarlierRelease.PREVIOUS})
 class RollingUpgradeIT {
 
     static final String PROTOCOL_2 = "527a4fb7";
+
+    private static final Set<String> WITHOUT_LONG_LEASES = Set.of(PROTOCOL_2, "bd9d5501", "403d4884");
 
     private static final int NODES = 3;
     private static final int WRITES_BETWEEN = 20;
 
     /** No leader, no quorum, or an unknown outcome: a client tries again. */
     private static final Set<Integer> RETRYABLE = Set.of(106, 107, 124);
-
-    @TempDir
-    private static Path releases;
 
     private static EarlierRelease earlier;
 
@@ -57,7 +56,7 @@ class RollingUpgradeIT {
 
     @BeforeParameterizedClassInvocation
     static void build(String commit) throws Exception {
-        earlier = EarlierRelease.build(commit, releases.resolve(commit));
+        earlier = EarlierRelease.build(commit);
     }
 
     /** After the installation of a new version, its commands meet the server that has not been restarted yet. */
@@ -225,7 +224,7 @@ class RollingUpgradeIT {
     }
 
     private void assertLongLeaseNeedsAllNodes(Box upgraded) {
-        if (upgraded.equals(boxes.get(NODES - 1))) {
+        if (!WITHOUT_LONG_LEASES.contains(commit) || upgraded.equals(boxes.get(NODES - 1))) {
             await().atMost(Box.LONGEST).untilAsserted(() -> assertDone(upgraded.awa("kv", "lease", "grant", "25h")));
             return;
         }
