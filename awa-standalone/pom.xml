@@ -17,6 +17,7 @@
 
   <properties>
     <awa.module>io.arewealive.standalone</awa.module>
+    <tarball.skip>false</tarball.skip>
   </properties>
 
   <dependencies>
@@ -135,6 +136,7 @@
                 <descriptor>src/assembly/tarball.xml</descriptor>
               </descriptors>
               <finalName>awa-${project.version}</finalName>
+              <skipAssembly>${tarball.skip}</skipAssembly>
             </configuration>
           </execution>
         </executions>

@@ -1,6 +1,7 @@
 package io.arewealive.standalone.dist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -55,6 +56,27 @@ class SourceTreeScriptIT {
         assertEquals(1, first.err().lines().count(), first.err());
         assertEquals(new Run(second.pid(), 0, "ran status\n", ""), second);
         assertEquals(1, builds());
+    }
+
+    @Test
+    void showsEachStepOfTheBuild() throws IOException {
+        maven(Files.readString(tools.resolve("mvn")) + """
+                echo '[INFO] Downloading from central: one'
+                echo '[INFO] Downloading from central: another'
+                echo '[INFO] --- maven-compiler-plugin:3.16.0:compile (default-compile) @ awa-api ---'
+                echo '[INFO] --- compiler:3.16.0:testCompile (default-testCompile) @ awa-api ---'
+                echo '[INFO] --- compiler:3.16.0:compile (default-compile) @ awa-core ---'
+                echo '[INFO] --- assembly:3.8.0:single (tree) @ awa-standalone ---'
+                """);
+
+        assertLinesMatch(
+                List.of(
+                        ".*building.*",
+                        ".*downloading.*",
+                        ".*compiling awa-api",
+                        ".*compiling awa-core",
+                        ".*assembling.*"),
+                awa().err().lines().toList());
     }
 
     @Test
