@@ -69,25 +69,17 @@
     <jmh.version>1.37</jmh.version>
 
     <awa.warnings>-Werror</awa.warnings>
-    <awa.errors>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:InlineMeSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</awa.errors>
-    <!-- Error Prone looks at tests with -Plong: that takes as long as compiling all of them. -->
-    <awa.errors.of-tests>-Xlint:-processing</awa.errors.of-tests>
+    <!-- The profile lint replaces these with Error Prone. A compiler argument cannot be empty. -->
+    <lint.main>-Xlint:-processing</lint.main>
+    <lint.tests>-Xlint:-processing</lint.tests>
 
-    <!-- Tests of minutes and hours; the profile long runs them too. Tests that need root; the profile netns runs them alone. -->
-    <test.only></test.only>
+    <!-- JUnit tag expressions for unit tests, for integration tests, and for what both omit; see "Test tiers" in CONTRIBUTING.md. -->
+    <test.unit-tags>!slow</test.unit-tags>
+    <test.it-tags>smoke</test.it-tags>
     <test.excluded>long,netns</test.excluded>
-
-    <!-- The integration tests of "mvn verify": one for each interface, and the quick ones of decisions that need a program, a socket or Spring.
-         A blank would become a part of a name. The profile remaining runs all others. -->
-    <test.interfaces>RealNodeContractIT,LeadershipIT,ServerIT,RemoteAwaIT,AgentIT,WebServerIT,AutoConfigurationIT,AwaLockProviderIT,ControlScriptIT,FileLogRealIT,PostgresDiscoveryTableIT,PostgresTieBreakerIT</test.interfaces>
-    <test.decisions>ChannelsIT,CheckPermissionsIT,ConfinedProbesIT,ControlCallsIT,ControlServerIT,FenceFileIT,FileProbeIT,JoinIT,KeptRunIT,NodeExecIT,PackageControlsIT,ProbesIT,ProcessProbeIT,RemotePortIT,ResourceControlIT,ServiceDefinitionsIT,SystemdScriptIT,TrapAwaIT</test.decisions>
-    <test.starter>AnnotatedTasksIT,ApplicationTestsIT,ContextEventsIT,DrainingIT,FirstJoinIT,HiddenTasksIT,InMemoryAwaIT,JobContextIT,SharedLeadershipIT,StartAdviceIT,StartWarningsIT,StatusServletIT,TaskDeclarationsIT,TaskProblemsIT</test.starter>
-    <test.quick-its>${test.interfaces},${test.decisions},${test.starter}</test.quick-its>
-    <!-- The unit tests with many nodes, jobs or rows, which the profile remaining runs. -->
-    <test.large>BalancingGroupTest,LargeClusterTest,PullTreeTest,QuietTest,RecordSpaceTest,SlowHealingTest,TamperedRowsTest,ViewSuspensionTest,ZonesTest</test.large>
-    <test.excluded-units>${test.large}</test.excluded-units>
-    <test.included-its>${test.quick-its}</test.included-its>
-    <test.excluded-its>none</test.excluded-its>
+    <test.unit-classes>*Test</test.unit-classes>
+    <test.it-classes>*IT</test.it-classes>
+    <test.name-check>none</test.name-check>
     <test.server-forks>4</test.server-forks>
     <error-prone.version>2.42.0</error-prone.version>
     <sqlite.version>3.53.4.0</sqlite.version>
@@ -403,24 +395,11 @@
               <arg>-XDstringConcat=inline</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>-XDshould-stop.ifError=FLOW</arg>
-              <arg>${awa.errors}</arg>
+              <arg>${lint.main}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
-              <!-- Tests pass nulls on purpose. -->
               <id>default-testCompile</id>
               <configuration>
                 <useModulePath>false</useModulePath>
@@ -429,7 +408,7 @@
                   <arg>${awa.warnings}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDshould-stop.ifError=FLOW</arg>
-                  <arg>${awa.errors.of-tests}</arg>
+                  <arg>${lint.tests}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -439,13 +418,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.0</version>
           <configuration>
-            <excludes>
-              <exclude>**/*$*</exclude>
-              <exclude>${test.excluded-units}</exclude>
-            </excludes>
+            <includes>
+              <include>${test.unit-classes}</include>
+            </includes>
             <!-- The same on every machine, and what takes long does not come last. -->
             <runOrder>reversealphabetical</runOrder>
-            <groups>${test.only}</groups>
+            <groups>${test.unit-tags}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Whatever a test lets a process write to standard output cannot get between its results. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
@@ -463,13 +441,10 @@
           <version>3.6.0</version>
           <configuration>
             <includes>
-              <include>${test.included-its}</include>
+              <include>${test.it-classes}</include>
             </includes>
-            <excludes>
-              <exclude>${test.excluded-its}</exclude>
-            </excludes>
             <runOrder>reversealphabetical</runOrder>
-            <groups>${test.only}</groups>
+            <groups>${test.it-tags}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Whatever a test lets a process write to standard output cannot get between its results. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
@@ -548,15 +523,6 @@
               </excludes>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>format</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.jacoco</groupId>
@@ -667,10 +633,6 @@
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
       </plugin>
       <plugin>
@@ -699,7 +661,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Whoever skips the tests wants the archives: what else a change must pass, mvn verify looks at. -->
+      <!-- A build without tests also omits the SBOM. -->
       <id>archives</id>
       <activation>
         <property>
@@ -708,8 +670,6 @@
         </property>
       </activation>
       <properties>
-        <awa.errors>-Xlint:-processing</awa.errors>
-        <spotless.check.skip>true</spotless.check.skip>
         <cyclonedx.skip>true</cyclonedx.skip>
         <!-- Failsafe does not look at skipTests. -->
         <skipITs>true</skipITs>
@@ -781,7 +741,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds sources, Javadoc and an SBOM for each library, and signs all files; see CONTRIBUTING.md. -->
+      <!-- Adds sources, Javadoc and an SBOM for each library, and signs all files; see docs/development/releases.md. -->
       <id>release</id>
       <properties>
         <deployAtEnd>true</deployAtEnd>
@@ -829,24 +789,122 @@
       </build>
     </profile>
     <profile>
-      <!-- After "mvn verify": the integration tests that it omits, and nothing that it has checked. -->
-      <id>remaining</id>
+      <!-- Formatting and Error Prone for all code. NullAway checks only main code, because tests pass null on purpose. -->
+      <id>lint</id>
       <properties>
-        <test.included-its>*IT</test.included-its>
-        <test.excluded-its>${test.quick-its}</test.excluded-its>
-        <test.excluded-units>none</test.excluded-units>
-        <spotless.check.skip>true</spotless.check.skip>
-        <enforcer.skip>true</enforcer.skip>
+        <lint.all>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:InlineMeSuggester:OFF</lint.all>
+        <lint.main>${lint.all} -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint.main>
+        <lint.tests>${lint.all} -Xep:NullAway:OFF -Xep:MemberName:OFF</lint.tests>
       </properties>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <includes>
-                <include>${test.large}</include>
-              </includes>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The tests that .ci/run adds to those of "mvn verify". -->
+      <id>remaining</id>
+      <properties>
+        <test.unit-tags>slow</test.unit-tags>
+        <test.it-tags>!smoke</test.it-tags>
+        <!-- A class can have tests in both tiers. -->
+        <surefire.reportNameSuffix>remaining</surefire.reportNameSuffix>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dtest=NAME runs only that unit test, in whichever module it is, even a slow one. -->
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.unit-tags></test.unit-tags>
+        <test.it-classes>none</test.it-classes>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.name-check>validate</test.name-check>
+        <cyclonedx.skip>true</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dit.test=NAME does the same for an integration test. -->
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.it-tags></test.it-tags>
+        <test.unit-classes>none</test.unit-classes>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <test.name-check>validate</test.name-check>
+        <cyclonedx.skip>true</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Most modules lack the named test, so Surefire cannot tell a misspelled name. -->
+      <id>test-name-check</id>
+      <activation>
+        <os>
+          <family>unix</family>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-name</id>
+                <inherited>false</inherited>
+                <phase>${test.name-check}</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>.mvn/check-test-names</argument>
+                    <argument>${test},${it.test}</argument>
+                    <argument>,${test.excluded},</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -886,10 +944,9 @@
     <profile>
       <id>long</id>
       <properties>
-        <awa.errors.of-tests>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:MemberName:OFF -Xep:InlineMeSuggester:OFF</awa.errors.of-tests>
+        <test.unit-tags></test.unit-tags>
+        <test.it-tags></test.it-tags>
         <test.excluded>netns</test.excluded>
-        <test.excluded-units>none</test.excluded-units>
-        <test.included-its>*IT</test.included-its>
         <!-- The heap is for the simulation of 1,000 nodes. -->
         <test.jvm>-Dtest.thorough=true -XX:MaxRAMPercentage=70 -XX:NewRatio=5</test.jvm>
       </properties>
@@ -897,8 +954,8 @@
     <profile>
       <id>netns</id>
       <properties>
-        <test.only>netns</test.only>
-        <test.included-its>*IT</test.included-its>
+        <test.unit-tags>netns</test.unit-tags>
+        <test.it-tags>netns</test.it-tags>
         <test.excluded></test.excluded>
         <test.server-forks>2</test.server-forks>
       </properties>

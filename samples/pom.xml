@@ -44,6 +44,12 @@
         <module>benchmarks</module>
       </modules>
     </profile>
+    <profile>
+      <id>lint</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
   </profiles>
 
   <build>

@@ -85,4 +85,7 @@ nav:
           - project/CHANGELOG.md
           - project/SECURITY.md
           - project/CONTRIBUTING.md
+          - development/long-tests.md
+          - development/simulators.md
+          - development/releases.md
           - project/ARCHITECTURE.md

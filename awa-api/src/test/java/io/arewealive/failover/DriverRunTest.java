@@ -125,6 +125,7 @@ class DriverRunTest {
     }
 
     @Test
+    @Tag("slow")
     @Tag("C10")
     void resignsAfterRepeatedStartFailures() throws Exception {
         injectFault("start");
@@ -138,6 +139,7 @@ class DriverRunTest {
     }
 
     @Test
+    @Tag("slow")
     void failingReporterNeitherResignsNorDelaysStop() throws Exception {
         assertEquals(Duration.ofSeconds(22), run.closeTimeout());
         onlyTells = true;
@@ -155,6 +157,7 @@ class DriverRunTest {
     }
 
     @Test
+    @Tag("slow")
     void retriesStopUntilItSucceeds() throws Exception {
         injectFault("stop");
         setTakeover(7);

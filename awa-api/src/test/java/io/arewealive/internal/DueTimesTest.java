@@ -56,6 +56,7 @@ class DueTimesTest {
 
     /** Searches in both directions return the same due times, around the clock changes of a year. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"*/20 0-3 * * *", "15 */5 * * *", "@hourly", "30 2 * * *", "0 0 1 * *", "0 3 1-7 * */7"})
     void findsSameDueTimesBackwardAndForward(String cron) {
         for (String name : List.of("Europe/Berlin", "America/New_York", "Africa/Cairo", "Australia/Lord_Howe")) {

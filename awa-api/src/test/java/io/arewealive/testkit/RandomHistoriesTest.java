@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories that are known to be linearizable or not, by construction or by a slow exhaustive check. */
@@ -75,6 +76,7 @@ class RandomHistoriesTest {
     }
 
     @Test
+    @Tag("slow")
     void agreesWithExhaustiveSearch() {
         int[] counts = new int[2];
         for (long seed = 0; seed < 30_000; seed++) {

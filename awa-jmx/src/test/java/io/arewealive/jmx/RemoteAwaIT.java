@@ -35,6 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
+@Tag("smoke")
 class RemoteAwaIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

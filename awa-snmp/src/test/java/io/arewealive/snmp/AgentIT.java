@@ -115,6 +115,7 @@ class AgentIT {
     }
 
     @Test
+    @Tag("smoke")
     void showsNodesAsTable() throws Exception {
         try (var agent = open()) {
             String table = v3("snmptable", "-Cb", "AWA-MIB::awaNodeTable").out();

@@ -412,6 +412,7 @@ class CommandsTest {
 
     /** Each command follows a server that is unavailable twice for a moment. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"events --follow", "events --follow --local", "changes --follow", "kv watch --since 0"})
     void followWaitsForServerAndContinuesWhereItStopped(String line) throws Exception {
         RemoteAwaException unavailable = mock(RemoteAwaException.class);

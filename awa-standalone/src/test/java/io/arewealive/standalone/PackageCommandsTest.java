@@ -19,6 +19,7 @@ import io.arewealive.testkit.Statuses;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class PackageCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void deleteWaitsForASlowStopWhileTheDesiredStateIsUnreadable(@TempDir Path home) {
         PackageStatus halting = Examples.database(PackageState.HALTING, "");
         var awa = new CommandFixture(home);

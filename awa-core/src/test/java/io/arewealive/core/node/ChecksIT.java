@@ -54,6 +54,7 @@ class ChecksIT {
     Path directory;
 
     @Test
+    @Tag("smoke")
     @Tag("G1")
     @Tag("G2")
     @Tag("G8")

@@ -45,6 +45,7 @@ class KeyValueIT {
     Path directory;
 
     @Test
+    @Tag("smoke")
     @Tag("R1")
     @Tag("R8")
     void storesValuesExactlyAndKeepsThemAfterRestart() {

@@ -38,6 +38,7 @@ class LeadershipIT {
     Path directory;
 
     @Test
+    @Tag("smoke")
     @Tag("C2")
     @Tag("C5")
     @Tag("C8")

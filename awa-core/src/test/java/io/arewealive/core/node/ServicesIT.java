@@ -43,6 +43,7 @@ class ServicesIT {
     Path directory;
 
     @Test
+    @Tag("smoke")
     @Tag("H5")
     @Tag("H8")
     void reportsEndOfServiceOnceAndRemainingNodeContinues() throws Exception {

@@ -35,6 +35,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Behavior of the thread that writes the log when its disk is full or does not respond. */
@@ -47,6 +48,7 @@ class LogWriterTest {
     private final List<Input> inputs = new ArrayList<>();
 
     @Test
+    @Tag("slow")
     void waitsForFreeSpaceReportsOnceAndWritesInOrder() throws IOException {
         LogWriter writer = writer(disk);
         fill(writer);
@@ -117,6 +119,7 @@ class LogWriterTest {
     }
 
     @Test
+    @Tag("slow")
     void closeReturnsDuringBlockedWriteAndClosedCompletesAfterIt() {
         var armed = new AtomicBoolean();
         var stuck = new AtomicBoolean();

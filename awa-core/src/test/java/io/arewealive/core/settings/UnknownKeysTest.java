@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class UnknownKeysTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "awa., 1, the nearest setting is",
         "awa.node.port=, 1, must be a whole number between 0 and 65535",

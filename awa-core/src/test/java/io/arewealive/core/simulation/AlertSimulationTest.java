@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The invariants of alerts, in the cluster simulator. {@code -Dtest.alerts.seed=N} replays one seed. */
+@Tag("slow")
 class AlertSimulationTest {
     /** How many of 1,000 seeds must reach each state. */
     private static final Map<String, Integer> MINIMA = Map.of(

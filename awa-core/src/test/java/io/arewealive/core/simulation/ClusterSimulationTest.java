@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the simulator. CONTRIBUTING.md describes its options. */
+/** Runs the simulator. docs/development/simulators.md describes its options. */
 @Tag("R1")
 @Tag("R2")
 @Tag("R9")
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("C2")
 @Tag("C8")
 @Tag("C18")
+@Tag("slow")
 class ClusterSimulationTest {
     /** How many of 1,000 seeds must reach each state; about a third of the usual number. */
     private static final Map<String, Integer> MINIMA = Map.ofEntries(

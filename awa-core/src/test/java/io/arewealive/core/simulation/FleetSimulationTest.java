@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The invariants of repairs and actions, in the cluster simulator. {@code -Dtest.fleet.seed=N} replays one seed. */
 @Tag("H10")
 @Tag("G13")
+@Tag("slow")
 class FleetSimulationTest {
     /** How many of 1,000 seeds must reach each state. */
     private static final Map<String, Integer> MINIMA = Map.of(

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("C2")
 @Tag("C8")
 @Tag("C18")
+@Tag("slow")
 class HolderSimulationTest {
     private final Long replayed = Long.getLong("test.holders.seed");
 

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.TransportListener;
 
 @EnabledOnOs(OS.LINUX)
+@Tag("smoke")
 class SocketIT {
 
     private volatile List<InetAddress> addresses = List.of(address("127.0.0.1"));

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NameIndexesTest {
@@ -21,6 +22,7 @@ class NameIndexesTest {
     }
 
     @Test
+    @Tag("slow")
     void indexesAreUniqueAndReproducible() {
         List<String> names = new java.util.Random(7)
                 .longs(200_000)

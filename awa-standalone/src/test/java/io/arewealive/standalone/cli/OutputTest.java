@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class OutputTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("lines")
     void failsWhenOutputIsTruncated(String line) {
         for (int capacity : line.endsWith("--help") ? new int[] {1} : new int[] {0, 1, 10}) {
@@ -99,6 +101,7 @@ class OutputTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("lines")
     void succeedsWhenReaderClosesPipe(String line) {
         var err = new ByteArrayOutputStream();

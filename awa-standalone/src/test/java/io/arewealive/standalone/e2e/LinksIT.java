@@ -43,7 +43,7 @@ class LinksIT {
 
     private static List<Path> pages(Path root) throws IOException {
         try (Stream<Path> top = Files.list(root);
-                Stream<Path> docs = Files.list(root.resolve("docs"));
+                Stream<Path> docs = Files.walk(root.resolve("docs"));
                 Stream<Path> samples = Files.walk(root.resolve("samples"), 2)) {
             return Stream.of(top, docs, samples)
                     .flatMap(files -> files)

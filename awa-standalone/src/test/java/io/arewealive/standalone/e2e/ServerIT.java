@@ -70,6 +70,7 @@ class ServerIT {
     }
 
     @Test
+    @Tag("smoke")
     @Tag("A2")
     @Tag("A7")
     void secondNodeJoinsAndBothSeeWritesOfEither() throws Exception {

@@ -149,6 +149,7 @@ class StatusTableTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("numbersOfNodes")
     void fitsHeadlineAndProblemsOnAnyScreen(int size) {
         List<NodeStatus> nodes = IntStream.rangeClosed(1, size)

@@ -109,6 +109,6 @@ class MetadataTest {
         assertTrue(
                 expected.equals(Files.readString(file)),
                 file + " is outdated; run mvn -pl :awa-spring-boot-starter -am test"
-                        + " -Dtest=MetadataTest -Dsurefire.failIfNoSpecifiedTests=false -Dtest.record=true");
+                        + " -Dtest=MetadataTest -Dtest.record=true");
     }
 }

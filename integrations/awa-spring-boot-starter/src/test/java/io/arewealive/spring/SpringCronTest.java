@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class SpringCronTest {
     private final Random random = new Random(Long.getLong("test.seed", 1));
 
     @Test
+    @Tag("slow")
     void generatedExpressionsHaveTheTimesOfSpring() {
         List<String> different = new ArrayList<>();
         int compared = 0;

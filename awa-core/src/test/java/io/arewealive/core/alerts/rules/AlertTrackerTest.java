@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ class AlertTrackerTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(ProblemCode.class)
     void everyCodeIsRaisedOnceAfterItsHoldAndClearedOnce(ProblemCode code) {
         AlertPolicy.Hold hold = AlertPolicy.of(code).hold();

@@ -23,6 +23,7 @@ class BootstrapConsensusTest {
     private static final int SEEDS = Effort.of(200, 1_000);
 
     @Test
+    @Tag("slow")
     void bootstrapsExactlyOneClusterDespiteFaults() {
         int formed = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -69,6 +70,7 @@ class BootstrapConsensusTest {
     }
 
     @Test
+    @Tag("slow")
     void simulationDetectsDisksThatForgetPromises() {
         int two = 0;
         for (int seed = 0; seed < SEEDS; seed++) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class DatabaseDiscoveryTest {
     private final SimDatabase database = new SimDatabase(cluster, 1);
 
     @Test
+    @Tag("slow")
     void simultaneousStartsFormOneCluster() {
         for (int seed = 0; seed < 50; seed++) {
             var nodes = new LocalCluster(seed);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -200,6 +201,7 @@ class EpochTest {
 
     /** While the former quorum returns, nodes crash, links fail and recover at random, and a client submits edits continuously. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void newEpochLosesNoAcknowledgedEditWhileOthersReturn(long seed) {
         cluster = new LocalCluster(seed);

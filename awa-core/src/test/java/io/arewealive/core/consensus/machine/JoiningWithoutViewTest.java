@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JoiningWithoutViewTest {
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {4, 5, 6, 24})
     void joinsAfterShortWaitAndStaysOnline(int size) {
         var cluster = new LargeCluster(size, size);

@@ -143,6 +143,7 @@ class KeyValueTest {
     }
 
     @Test
+    @Tag("slow")
     @Tag("R8")
     void limitsTotalSizeOfPendingWrites() {
         var large = KvValue.of(new byte[KvValue.MAX_BYTES]);

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failure detection by neighbours, in virtual time. */
+@Tag("slow")
 class LargeClusterTest {
     private static final Duration AT_ONCE = Duration.ofMillis(20);
     private static final Duration SECOND = Duration.ofSeconds(1);

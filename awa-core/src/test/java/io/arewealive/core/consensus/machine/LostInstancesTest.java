@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ class LostInstancesTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @Tag("slow")
     @CsvSource({
         "a crash, +1 +2 +3 70s !3, instance-lost n3",
         "a crash of the leader just after the start, +1 +2 +3 !1, instance-lost n1",

@@ -581,6 +581,7 @@ class NodeMachineTest {
     }
 
     @Test
+    @Tag("slow")
     void laggingNodeReceivesSnapshotAndLaterEntries() {
         cluster.snapshots = NodeSetup.Snapshots.every(50);
         startThree();

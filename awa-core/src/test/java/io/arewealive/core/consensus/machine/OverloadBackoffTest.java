@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.step.Input;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ class OverloadBackoffTest {
     private static final String SLOWED = "failure detection is slowed down";
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {12, 22})
     void seriesOfFalseAlarmsEndsWhileCrashesAreStillKnownAtOnce(int size) {
         var cluster = new LargeCluster(size, size);

@@ -44,6 +44,7 @@ class PowerOffTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {4, 5})
     void lastVotersContinueIfOtherNodesCouldReplaceThem(int size) {
         List<List<Integer>> orders = new ArrayList<>(orders(size));

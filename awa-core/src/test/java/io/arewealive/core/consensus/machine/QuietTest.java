@@ -27,9 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which events cause alerts, and when. */
+@Tag("slow")
 class QuietTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class RetryTest {
 
     /** Ids from another cluster, from before a recovery, or invented, with any log index. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {0, 1, 100, 20_001, 30_000, 50_000, (1L << 48) - 1})
     void appliesCommandWithForeignIdAtMostOnce(long logIndex) {
         var random = new Random(logIndex);
@@ -104,6 +106,7 @@ class RetryTest {
     }
 
     @Test
+    @Tag("slow")
     void neverRepeatsCommandOnAnyNodeOrAfterRestart() {
         var cluster = new LocalCluster(7);
         cluster.start(1, true);

@@ -120,6 +120,7 @@ class StaleVotersTest {
      * times, and so is the copy before any other node hears from it.
      */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void losesNoEditDespiteRestartsSinceTheCopy(int starts) {
         for (int copiedAfterMillis : new int[] {-1, 0, 21, 150, 1_501}) {
@@ -168,6 +169,7 @@ class StaleVotersTest {
      * not, it does not mistake the copy for the third voter.
      */
     @Test
+    @Tag("slow")
     void losesNoEditIfSecondVoterHasLoggedTheReturn() {
         Set<Boolean> known = new HashSet<>();
         for (int micros = 200; micros < 5_000; micros += 200) {
@@ -183,6 +185,7 @@ class StaleVotersTest {
 
     /** The copy is restarted alone, until it seems newer than the last start that the other nodes know. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 2, 3, 4, 10, IncarnationHistory.MAX_STARTS - 1})
     void losesNoEditDespiteRestartsOfTheCopyAlone(int startsOfCopy) {
         for (int starts = 1; starts <= 3; starts++) {

@@ -20,6 +20,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -234,6 +235,7 @@ class StallsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {3, 20})
     void nodeFindsTheRecoveredSuccessorsOfAllThatItKnows(int maxViewSize) {
         cluster.sizes = new SizeLimits(3, maxViewSize, 2);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters that are too large for a JGroups view, in virtual time. {@link LargeClusterTest} has their failure detection. */
+@Tag("slow")
 class ViewSuspensionTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int SIZE = 24;

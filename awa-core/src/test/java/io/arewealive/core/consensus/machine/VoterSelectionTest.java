@@ -194,6 +194,7 @@ class VoterSelectionTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"2, 1, 3", "3, 2, 4"})
     void rollingReplacementLosesNeitherQuorumNorEdits(int size, long seed, int rounds) {
         replaceOneByOne(size, seed, rounds);

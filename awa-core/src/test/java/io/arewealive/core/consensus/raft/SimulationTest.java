@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.testkit.Effort;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random runs of the Raft engine with faults. {@code -Dtest.sim.seed=N} repeats a single seed. */
@@ -14,6 +15,7 @@ class SimulationTest {
 
     /** Includes the seeds with which {@link PlantedBugsTest} detects its bugs. */
     @Test
+    @Tag("slow")
     void randomRunsViolateNoInvariant() {
         Long only = Long.getLong("test.sim.seed");
         LongStream planted = PlantedBugsTest.bugs().stream().mapToLong(PlantedBug::firstSeed);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class SplitVoteTest {
 
     /** Delays of 10 ms are usual on a busy host, and are of the same order as the jitter. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"3, 2, 2", "3, 10, 8", "3, 15, 10", "5, 2, 2", "5, 10, 8"})
     void nextTermAlmostAlwaysHasLeader(int voters, int delayMillis, int maxPercent) {
         long wasted = IntStream.range(0, SEEDS)

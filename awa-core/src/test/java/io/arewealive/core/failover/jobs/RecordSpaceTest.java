@@ -10,8 +10,10 @@ import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RecordSpaceTest {
 
     private static final int JOBS = 8_000;

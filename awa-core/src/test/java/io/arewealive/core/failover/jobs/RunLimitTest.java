@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ class RunLimitTest {
     private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"1, 0", "3, 0", "1, 20"})
     void eachJobRunsOnceWithinTheLimitAndWithoutAlerts(int nodes, int lateWrites) {
         TenantJobs cluster = limited(nodes, 5);

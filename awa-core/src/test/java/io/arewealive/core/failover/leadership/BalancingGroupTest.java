@@ -39,6 +39,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of several nodes and the real store in virtual time. Writes and stops take random times. */
+@Tag("slow")
 class BalancingGroupTest {
 
     private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2));

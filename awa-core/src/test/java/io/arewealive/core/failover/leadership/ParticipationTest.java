@@ -90,6 +90,7 @@ class ParticipationTest {
     }
 
     @Test
+    @Tag("slow")
     void stopIsReportedOnlyWhenTheTaskHasEndedHoweverLongThatTakes() throws InterruptedException {
         part.whileLeader(this::slowTask);
         part.acquired(7, 100, HOLDER);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each loss of the holder, combined with each broken command of its script. Random seeds reach most of these rarely. */
 @Tag("R16")
+@Tag("slow")
 class DoubleFaultsTest {
     private static final Map<String, Consumer<SimHost>> LOSSES = new TreeMap<>(Map.of(
             "server killed",

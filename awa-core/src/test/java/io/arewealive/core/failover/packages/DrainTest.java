@@ -78,6 +78,7 @@ class DrainTest {
 
     /** The second case takes longer than the pause after a failure. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"FAIL, 3, 30", "HANG, 70, 240"})
     void it_returns_if_all_destinations_fail(SimHost.Behavior how, String startSeconds, int seconds) {
         define(startSeconds);

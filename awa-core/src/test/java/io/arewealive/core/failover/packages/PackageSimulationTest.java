@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("R16")
 class PackageSimulationTest {
     @Test
+    @Tag("slow")
     void keepsGuaranteesUnderRandomFaults() {
         Long only = Long.getLong("test.packages.seed");
         if (only != null) {
@@ -41,6 +42,7 @@ class PackageSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void keepsGuaranteesWithAWatchdogAfterTheAgents() {
         for (long seed = 0; seed < Integer.getInteger("test.packages.seeds", Effort.of(8, 50)); seed++) {
             var simulation = new PackageSimulation(seed, SimCluster.Fence.AGENT);
@@ -50,6 +52,7 @@ class PackageSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void keepsGuaranteesWhilePackagesOutlastTheirServers() {
         long adoptions = 0;
         for (long seed = 0; seed < Integer.getInteger("test.packages.seeds", Effort.of(18, 200)); seed++) {

@@ -24,6 +24,7 @@ class PlannedOperationsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("seeds")
     void plannedOperationsCauseNoOutage(long seed) {
         var planned = new PlannedOperations(seed);

@@ -41,6 +41,7 @@ class SlowStopTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(names = {"NONE", "AGENT", "WATCHDOG"})
     void a_move_waits_for_the_unit_without_a_fence_a_reset_or_an_alert(SimCluster.Fence fence) {
         SimHost holder = start(fence, 250);
@@ -59,6 +60,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void it_is_critical_after_five_minutes_and_fails_after_twenty_five() {
         SimHost holder = start(SimCluster.Fence.AGENT, 3_600);
 
@@ -89,6 +91,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_standby_whose_status_fails_during_its_shutdown_is_not_fenced() {
         start(SimCluster.Fence.AGENT, 0);
         SimHost standby = cluster.hosts.get(2);
@@ -169,6 +172,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_host_that_is_lost_during_the_stop_blocks_a_package_without_a_fence() {
         a_fault_during_the_stop_causes_no_second_run(SimCluster.Fence.NONE, "cut", 10);
     }

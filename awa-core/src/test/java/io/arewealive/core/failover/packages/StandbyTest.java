@@ -74,6 +74,7 @@ class StandbyTest {
     }
 
     @Test
+    @Tag("slow")
     void statusThatHangsIsNoSecondRunAndDelaysNoMove() {
         SimHost third = cluster.hosts.get(2);
         third.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.HANG);
@@ -97,6 +98,7 @@ class StandbyTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(names = {"SUCCEED", "FAIL"})
     void statusThatSeesTheRegularRunCausesNoStop(SimHost.Behavior firstSearch) {
         var shared = new SimCluster(1, SimCluster.Fence.NONE);

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jgroups.util.ThreadPool;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RestingTimerTest {
@@ -56,6 +57,7 @@ class RestingTimerTest {
     }
 
     @Test
+    @Tag("slow")
     void stillRunsPostponedTasks() {
         nanos.set(RestingTimer.AWAKE.toNanos());
         timer.start();

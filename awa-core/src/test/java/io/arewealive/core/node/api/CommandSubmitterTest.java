@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The outcomes of commands, above all of those that the node loop does not answer. No loop reads the mailbox in these tests. */
@@ -44,6 +45,7 @@ class CommandSubmitterTest {
     }
 
     @Test
+    @Tag("slow")
     void reportsThatOverloadedNodeHasWrittenNothing() {
         for (int i = 0; i < Mailbox.CAPACITY; i++) {
             assertTrue(mailbox.offer(new Input.TakeSnapshot(i)));
@@ -55,6 +57,7 @@ class CommandSubmitterTest {
     }
 
     @Test
+    @Tag("slow")
     void reportsUnknownOutcomeIfNodeIsClosedDuringTheCall() throws Exception {
         List<Outcome> withoutWaiting = submitWithoutWaiting();
         var call = new FutureTask<>(this::submit);
@@ -82,6 +85,7 @@ class CommandSubmitterTest {
     }
 
     @Test
+    @Tag("slow")
     void reportsUnknownOutcomeIfLoopDoesNotRespond() {
         assertEquals(
                 new Outcome.Unknown(ID, "this node did not respond in time" + QUERY_LATER),
@@ -89,6 +93,7 @@ class CommandSubmitterTest {
     }
 
     @Test
+    @Tag("slow")
     void namesJavaCallsInRefusalsOfAsynchronousCommands() {
         List<Outcome> outcomes = new CopyOnWriteArrayList<>();
         new CommandSubmitter(calls, Wording.of(RemedyStyle.JAVA_CALLS))
@@ -101,6 +106,7 @@ class CommandSubmitterTest {
     }
 
     @Test
+    @Tag("slow")
     void firstUseOfAnIdFromBeforeTheJoinIsNotTakenForAForgottenCommand() throws Exception {
         var starting = new PendingCalls(mailbox, new StartupWait(System::nanoTime));
         var commands = new CommandSubmitter(starting, Wording.COMMANDS);

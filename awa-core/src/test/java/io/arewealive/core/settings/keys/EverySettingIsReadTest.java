@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every setting of the catalogue has an effect: some code reads it and uses its value. */
@@ -60,6 +61,7 @@ class EverySettingIsReadTest {
     private static final Pattern UNUSED = Pattern.compile("(?m)^\\s*values\\.get\\(\\w+\\.\\w+\\);.*$");
 
     @Test
+    @Tag("slow")
     void everySettingIsRead() throws IOException {
         String code = code();
         Set<String> read = matches("(?:find|require|get)\\(\"([^\"]+)\"[),]", code);

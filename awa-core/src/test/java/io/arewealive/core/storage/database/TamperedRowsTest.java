@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each way in which rows can differ from what was written, one at a time. */
+@Tag("slow")
 class TamperedRowsTest {
 
     private final DataSource source = Hsql.inMemory("tampered-" + UUID.randomUUID());

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The watchdog gives up on work that makes no progress. */
@@ -49,6 +50,7 @@ class WatchdogTest {
     }
 
     @Test
+    @Tag("slow")
     void waitsLongerThanTheTimeoutWhileWorkProgresses() throws Exception {
         var watchdog = new Watchdog(Duration.ofMillis(500), () -> {});
         long enough = Duration.ofMillis(1_200).toNanos();

@@ -21,6 +21,7 @@ class FileLogCrashTest {
     private static final LogOptions SMALL = new LogOptions(16 << 10, 4 << 10);
 
     @Test
+    @Tag("slow")
     void keepsExactlyWhatWasAcknowledgedAfterAnyCrash() {
         run(0, 1000);
     }
@@ -32,6 +33,7 @@ class FileLogCrashTest {
     }
 
     @Test
+    @Tag("slow")
     void losesNothingAfterFailureAndCrashInTheNextStart() throws IOException {
         int failAt = 0;
         while (failThenCrash(failAt, Integer.MAX_VALUE / 2, new SplittableRandom(0))) {

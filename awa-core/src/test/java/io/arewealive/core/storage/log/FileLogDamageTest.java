@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FileLogDamageTest {
@@ -70,6 +71,7 @@ class FileLogDamageTest {
     }
 
     @Test
+    @Tag("slow")
     void flippedBitIsDetectedOrHarmless() throws IOException {
         Map<String, byte[]> files = intactFiles();
         RecoveredState acknowledged = open(diskWith(files));
@@ -102,6 +104,7 @@ class FileLogDamageTest {
     }
 
     @Test
+    @Tag("slow")
     void detectsTruncatedFiles() throws IOException {
         Map<String, byte[]> files = intactFiles();
         for (String file : files.keySet()) {

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class TiersTest {
     private final List<NodeId> voters = ids(2);
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 20, 21, 100, 101, 420, 1_000})
     void noObserverServesMoreThanFiveAndAllPullFromEarlierNodes(int size) {
         var tiers = new Tiers(voters, ids(size), 20);
