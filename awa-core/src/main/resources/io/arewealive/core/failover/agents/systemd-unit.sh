@@ -17,7 +17,7 @@ show() {
 }
 
 query() {
-  show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts
+  show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts,ConditionResult,ControlGroup
   for each in $state; do
     case $each in
       Id=*) id=${each#*=} ;;
@@ -27,9 +27,27 @@ query() {
       Job=*) pending=${each#*=} ;;
       InvocationID=*) invocation=${each#*=} ;;
       NRestarts=*) restarts=${each#*=} ;;
+      ConditionResult=*) condition=${each#*=} ;;
+      ControlGroup=*) group=${each#*=} ;;
     esac
   done
 }
+
+# After a stop timeout, a unit with SendSIGKILL=no is "failed" although its process still runs. Other results do not count, because a unit with
+# KillMode=process leaves its children behind on purpose. Uses the last query.
+has_survivor() {
+  [ "$active:$result" = failed:timeout ] && [ -n "$group" ] &&
+    grep -qrs --include=cgroup.procs . "/sys/fs/cgroup$group" "/sys/fs/cgroup/unified$group" "/sys/fs/cgroup/systemd$group"
+}
+
+# any_survivor UNIT...
+any_survivor() (
+  for unit; do
+    query
+    ! has_survivor || exit 0
+  done
+  exit 1
+)
 
 # related PROPERTIES TYPES: prints the units of these types, as in socket|timer, in these properties, one in each line
 related() {
@@ -95,6 +113,12 @@ start() {
   for _ in 1 2 3 4; do
     if job start || [ "$active" = active ]; then
       query
+      case $active:$pending:$condition:$result in
+        inactive::no:* | inactive::*:exec-condition)
+          echo 'ocf-exit-reason:systemd skipped its start, because a condition of the unit is not met' >&2
+          exit 1
+          ;;
+      esac
       echo "$restarts 0" >"$AWA_RESOURCE_FILE"
       exit 0
     fi
@@ -127,7 +151,13 @@ stop() {
     [ "$(systemctl is-system-running)" != stopping ] || mode=ignore-dependencies
     stop_triggers
     job stop --job-mode="$mode" || continue
+    own=$unit
     stop_parts
+    # shellcheck disable=SC2086 # one argument for each service
+    if any_survivor "$own" $parts; then
+      echo 'ocf-exit-reason:its stop timed out in systemd, and its processes are still running' >&2
+      while any_survivor "$own" $parts; do sleep 0.2; done
+    fi
     exit 0
   done
   exit 1
@@ -175,9 +205,15 @@ report_state() {
     inactive | failed) ;;
     *) exit 1 ;;
   esac
+  ! has_survivor || exit 1
   [ "$load" = loaded ] || exit 5
   # shellcheck disable=SC2086 # one argument for each service
-  find_parts && systemctl is-active -- $parts | grep -qx deactivating && exit 1
+  if find_parts; then
+    case $(systemctl is-active -- $parts) in
+      *deactivating*) exit 1 ;;
+      *failed*) ! any_survivor $parts || exit 1 ;;
+    esac
+  fi
   exit 7
 }
 

@@ -198,10 +198,40 @@ class SystemdScriptIT {
         assertEquals(0, call(ResourceAction.STOP));
 
         assertEquals(
-                2,
-                Files.readAllLines(home.resolve("calls")).stream()
+                3, // the last query looks for processes that have survived
+Files.readAllLines(home.resolve("calls")).stream()
                         .filter(line -> line.matches("show .* job.service"))
                         .count());
+    }
+
+    /** The path of the control group leads out of /sys/fs/cgroup, into the directory of the test. */
+    @ParameterizedTest
+    @CsvSource({"failed, timeout, 4711, 1", "failed, timeout, '', 7", "failed, signal, 4711, 7", "inactive, success, 4711, 7"})
+    void remainingProcessesCountOnlyAfterATimeout(String active, String result, String processes, int code) throws Exception {
+        Files.writeString(home.resolve("cgroup.procs"), processes);
+        state("ActiveState=" + active + " Result=" + result + " ControlGroup=/../../.." + home);
+
+        assertEquals(code, call(ResourceAction.MONITOR));
+    }
+
+    @Test
+    void stopWaitsForAProcessThatSurvivesTheTimeoutOfSystemd() throws Exception {
+        Files.writeString(home.resolve("cgroup.procs"), "4711");
+        state("ActiveState=failed Result=timeout ControlGroup=/../../.." + home);
+        on("stop", "exit 0");
+        on("show", "cp once on-show; [ $(grep -c ControlGroup calls) -lt 4 ] || : >cgroup.procs");
+
+        assertEquals(0, call(ResourceAction.STOP));
+
+        assertEquals("", Files.readString(home.resolve("cgroup.procs")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ActiveState=inactive ConditionResult=no, 1", "ActiveState=inactive Result=exec-condition, 1", "ActiveState=active ConditionResult=no, 0"})
+    void startFailsIfAConditionLeavesTheUnitInactive(String properties, int code) throws Exception {
+        on("start", "echo " + properties + " >>state; exit 0");
+
+        assertEquals(code, call(ResourceAction.START));
     }
 
     private void state(String properties) throws IOException {
