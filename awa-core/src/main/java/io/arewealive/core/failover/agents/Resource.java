@@ -73,6 +73,11 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      */
     Inspection inspect(NodeExec exec, List<Resource> all) throws IOException, InterruptedException;
 
+    /** Returns a shell command that kills the processes of a systemd unit, and needs the {@link #prelude}; empty for other resources. */
+    default Optional<String> killCommand() {
+        return Optional.empty();
+    }
+
     default boolean isUnit() {
         return this instanceof SystemdUnit;
     }

@@ -19,6 +19,10 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     /** A little more than the 90 seconds after which systemd gives up by default. */
     private static final Duration JOB_LIMIT = Duration.ofSeconds(100);
 
+    private static final String KILL_WARNING =
+            "Without fencing, a host that has lost its lease kills the unit at the stop timeout, even with SendSIGKILL=no;"
+                    + " if the unit needs more time, set stop_timeout, or op_stop_timeout for this resource";
+
     /** The times up to that limit, as systemd prints them. */
     private static final String WITHIN_LIMIT = "[\\d.]+[mu]?s|1min( ([1-3]?\\d|40)s)?";
 
@@ -45,6 +49,11 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     @Override
     public String prelude() {
         return SystemdScript.DEFINITION;
+    }
+
+    @Override
+    public Optional<String> killCommand() {
+        return Optional.of(SystemdScript.words("kill", unit));
     }
 
     @Override
@@ -95,6 +104,9 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     /** Returns a warning for each action for which systemd waits longer than AWA does by default. */
     static Map<ResourceAction, String> longLimits(List<String> properties) {
         Map<ResourceAction, String> warnings = new EnumMap<>(ResourceAction.class);
+        if (properties.contains("SendSIGKILL=no")) {
+            warnings.put(ResourceAction.STOP, "systemd never kills it, but AWA may. " + KILL_WARNING);
+        }
         for (String line : properties) {
             String time = line.substring(line.indexOf('=') + 1);
             if (line.startsWith("Timeout") && !time.matches(WITHIN_LIMIT)) {
@@ -103,9 +115,9 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                         action,
                         "systemd limits its " + action.word() + " to " + time + ", but AWA takes it for failed after "
                                 + JOB_LIMIT.toSeconds() + " s"
-                                + (action == ResourceAction.STOP ? ", unless the stop is planned" : "")
-                                + "; if it needs more, state that time with "
-                                + action.parameter());
+                                + (action == ResourceAction.STOP
+                                        ? ", unless the stop is planned. " + KILL_WARNING
+                                        : "; if it needs more, state that time with " + action.parameter()));
             }
         }
         return warnings;

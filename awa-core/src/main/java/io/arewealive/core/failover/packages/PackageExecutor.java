@@ -138,6 +138,8 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
             candidacy.orElseThrow().resign(resign.pause());
         } else if (decision instanceof PackageDecision.ExtendStop) {
             run.orElseThrow().extendStop();
+        } else if (decision instanceof PackageDecision.KillUnitsAt kill) {
+            run.orElseThrow().killUnitsAt(kill.nanos());
         } else if (decision instanceof PackageDecision.CancelFence) {
             fences.cancel();
         } else if (decision instanceof PackageDecision.Warn warn) {

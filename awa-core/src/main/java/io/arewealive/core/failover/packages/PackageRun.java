@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.packages;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.failover.packages.host.HeldAddresses;
 import io.arewealive.core.failover.packages.host.KeptRun;
 import io.arewealive.core.failover.packages.host.PackageControl;
@@ -23,6 +24,8 @@ import java.util.OptionalLong;
  * {@link #check} and {@link #stop}; the other methods are thread-safe.
  */
 final class PackageRun {
+
+    private static final AsyncLogger LOG = AsyncLogger.of(PackageRun.class);
     /** How long this process may stop responding while it has the package stopped, before the stop supervisor does that itself. */
     private static final Duration STOP_GRACE = Duration.ofSeconds(2);
 
@@ -41,6 +44,7 @@ final class PackageRun {
     private final PackageToken token;
     private final String failureSecret;
     private final KeptRun kept;
+    private final Optional<String> killLine;
     private volatile PackageControl control;
     private volatile StopSupervisor.Order order = StopSupervisor.Order.NONE;
     private volatile boolean isStopping;
@@ -69,6 +73,7 @@ final class PackageRun {
         this.definition = candidacy.definition();
         this.control = control;
         this.start = start;
+        this.killLine = start.run().reliesOnTimeout() ? control.killLine() : Optional.empty();
         this.failureSecret = failureSecret;
         StopSupervisor supervisor = supervisors.last();
         this.token = PackageToken.of(
@@ -225,6 +230,20 @@ final class PackageRun {
         }
     }
 
+    /** See {@link PackageDecision.KillUnitsAt}. */
+    synchronized void killUnitsAt(OptionalLong nanos) throws IOException {
+        if (registry.isPresent() && killLine.isPresent()) {
+            registry.get().setKillDeadline(token.number(), () -> timeUntil(nanos));
+        }
+    }
+
+    private Optional<Duration> timeUntil(OptionalLong nanos) {
+        return nanos.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(
+                        nanos.getAsLong() - context.node().nanos().getAsLong()));
+    }
+
     private Duration leaseRemaining() {
         return context.leaderships().leaseRemaining(PackageController.LEADERSHIP + control.name(), token.token());
     }
@@ -247,6 +266,13 @@ final class PackageRun {
     }
 
     private CallResult end() {
+        for (String unit : supervisors.last().killedUnits(token.number())) {
+            LOG.warn(
+                    "node={} package {}: killed {}, which was still running when another node could take over; raise stop_timeout, or set up fencing",
+                    context.threads().node(),
+                    control.name(),
+                    unit);
+        }
         try {
             kept.delete();
         } catch (IOException e) {
@@ -274,6 +300,9 @@ final class PackageRun {
             registry = Optional.of(supervisor);
             supervisor.register(token.number(), definition.stop(), failureSecret, control.stopLine(token));
             supervisor.setOrder(token.number(), order);
+            if (killLine.isPresent()) {
+                supervisor.registerKill(token.number(), killLine.get());
+            }
         }
     }
 

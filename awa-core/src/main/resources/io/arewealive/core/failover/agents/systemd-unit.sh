@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Presents the systemd unit $2 as an OCF resource agent, and ends with an exit code of that specification. The caller limits the time. $1 is:
 #   start, stop   as for an agent
+#   kill          sends SIGKILL to the unit and to the services that stop with it, and prints their names
 #   probe         reports the state
 #   monitor       the same during a run, with the restarts by systemd, which are counted in the file $AWA_RESOURCE_FILE
 #   stopping      prints the unit for which a stop is waiting, and fails if there is none
@@ -163,6 +164,27 @@ stop() {
   exit 1
 }
 
+# The stop job comes first, so that Restart= does not start the unit again.
+kill_unit() {
+  query
+  case $active:$result in
+    failed:timeout) ;;
+    inactive:* | failed:*) return ;;
+  esac
+  systemctl --no-ask-password stop --no-block -- "$unit"
+  case $id in *.service | *.scope) systemctl --no-ask-password kill -s KILL -- "$unit"; printf '%s\n' "$id" ;; esac
+}
+
+# Everything runs at once, because another node takes over about a second later.
+kill_all() {
+  case $unit in *.mount) exit 0 ;; esac
+  for trigger in $(triggers); do systemctl --no-ask-password stop --no-block -- "$trigger"; done &
+  kill_unit &
+  find_parts
+  for unit in $parts; do kill_unit & done
+  wait
+}
+
 # One restart by systemd is reported once, and a second one within ten minutes is a failure: the unit could otherwise crash for ever, and would
 # not move. The file has the restarts that were seen, and the uptime until which another one is a failure.
 check_restarts() {
@@ -259,7 +281,7 @@ print_stopping() {
 }
 
 inspect() {
-  systemctl show -p LoadState,UnitFileState,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec -- "$unit" || exit
+  systemctl show -p LoadState,UnitFileState,RemainAfterExit,SendSIGKILL,TimeoutStartUSec,TimeoutStopUSec -- "$unit" || exit
   # shellcheck disable=SC2086 # one argument for each service
   if find_parts; then systemctl show -p TimeoutStopUSec -- $parts; fi
   for each in $(related WantedBy,RequiredBy '[a-z]+'); do printf 'StartedBy=%s\n' "$each"; done
@@ -272,6 +294,7 @@ inspect() {
 case $action in
   start) start ;;
   stop) stop ;;
+  kill) kill_all ;;
   probe)
     query
     report_state

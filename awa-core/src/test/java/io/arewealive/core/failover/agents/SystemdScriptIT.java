@@ -199,15 +199,21 @@ class SystemdScriptIT {
 
         assertEquals(
                 3, // the last query looks for processes that have survived
-Files.readAllLines(home.resolve("calls")).stream()
+                Files.readAllLines(home.resolve("calls")).stream()
                         .filter(line -> line.matches("show .* job.service"))
                         .count());
     }
 
     /** The path of the control group leads out of /sys/fs/cgroup, into the directory of the test. */
     @ParameterizedTest
-    @CsvSource({"failed, timeout, 4711, 1", "failed, timeout, '', 7", "failed, signal, 4711, 7", "inactive, success, 4711, 7"})
-    void remainingProcessesCountOnlyAfterATimeout(String active, String result, String processes, int code) throws Exception {
+    @CsvSource({
+        "failed, timeout, 4711, 1",
+        "failed, timeout, '', 7",
+        "failed, signal, 4711, 7",
+        "inactive, success, 4711, 7"
+    })
+    void remainingProcessesCountOnlyAfterATimeout(String active, String result, String processes, int code)
+            throws Exception {
         Files.writeString(home.resolve("cgroup.procs"), processes);
         state("ActiveState=" + active + " Result=" + result + " ControlGroup=/../../.." + home);
 
@@ -227,11 +233,38 @@ Files.readAllLines(home.resolve("calls")).stream()
     }
 
     @ParameterizedTest
-    @CsvSource({"ActiveState=inactive ConditionResult=no, 1", "ActiveState=inactive Result=exec-condition, 1", "ActiveState=active ConditionResult=no, 0"})
+    @CsvSource({
+        "ActiveState=inactive ConditionResult=no, 1",
+        "ActiveState=inactive Result=exec-condition, 1",
+        "ActiveState=active ConditionResult=no, 0"
+    })
     void startFailsIfAConditionLeavesTheUnitInactive(String properties, int code) throws Exception {
         on("start", "echo " + properties + " >>state; exit 0");
 
         assertEquals(code, call(ResourceAction.START));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "deactivating, success, true",
+        "active, success, true",
+        "failed, timeout, true",
+        "inactive, success, false"
+    })
+    void killIncludesThePartsOfAUnitButSparesOneThatHasStopped(String active, String result, boolean isKilled)
+            throws Exception {
+        state("Id=web.service ActiveState=" + active + " Result=" + result);
+        Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
+        Files.writeString(home.resolve("systemctl"), SYSTEMCTL.replace("stop) echo", "stop) :"));
+
+        output("kill");
+
+        assertEquals(
+                isKilled ? List.of("kill -s KILL -- job.service", "kill -s KILL -- web") : List.of(),
+                Files.readAllLines(home.resolve("calls")).stream()
+                        .filter(line -> line.startsWith("kill"))
+                        .sorted()
+                        .toList());
     }
 
     private void state(String properties) throws IOException {

@@ -71,6 +71,23 @@ class PackageSimulationTest {
         assertTrue(adoptions > 5, "too few adoptions: " + adoptions);
     }
 
+    @Test
+    @Tag("slow")
+    void keepsGuaranteesWithAUnitThatOutlivesItsStopCommand() {
+        int kills = 0;
+        for (long seed = 0; seed < Integer.getInteger("test.packages.seeds", Effort.of(10, 200)); seed++) {
+            var simulation = new PackageSimulation(seed, SimCluster.Fence.NONE);
+            simulation.cluster.hosts.forEach(host -> host.unitStopSeconds = 25);
+            long shown = seed;
+            assertDoesNotThrow(
+                    simulation::run, () -> "seed " + shown + "\n" + String.join("\n", simulation.cluster.trace));
+            kills += simulation.cluster.hosts.stream()
+                    .mapToInt(host -> host.kills)
+                    .sum();
+        }
+        assertTrue(kills > 0, "no unit was killed");
+    }
+
     /** With this seed, a node is replaced between the confirmation of its fence and its call. */
     @Test
     void doesNotFenceANodeThatHasJustTakenOverTheName() {

@@ -84,6 +84,11 @@ final class SimHost {
     /** How long systemd needs to stop the program, whether or not a call still waits for it; 0 if the stop command does that itself. */
     long unitStopSeconds;
 
+    /** When the stop supervisor kills the unit: {@link Long#MAX_VALUE} for never, and empty before the stop has begun. */
+    OptionalLong killAt = OptionalLong.empty();
+
+    int kills;
+
     /** The version of the protocol that its node reports. */
     long protocol = Protocol.VERSION;
 
@@ -123,6 +128,14 @@ final class SimHost {
             unitStopsAt = OptionalLong.empty();
             programRuns = false;
         }
+        if (isUnitStopping() && programRuns && cluster.now >= killAt.orElse(Long.MAX_VALUE)) {
+            log("unit is killed");
+            kills++;
+            killAt = OptionalLong.of(Long.MAX_VALUE);
+            unitStopsAt = OptionalLong.empty();
+            stoppedNanos = OptionalLong.of(cluster.now);
+            programRuns = false;
+        }
         for (ScriptCall call : List.copyOf(calls)) {
             call.remainingNanos -= TICK;
             if ((call.remainingNanos <= 0 || (call.awaitsUnit && !programRuns)) && calls.remove(call)) {
@@ -151,9 +164,9 @@ final class SimHost {
         Consumer<Boolean> ended = succeeds -> {
             log(succeeds ? "stop succeeds" : "stop fails");
             programRuns &= !succeeds;
-            if (programRuns) {
+            if (programRuns && unitStopSeconds == 0) { // a slow unit excuses no second run
                 cluster.checks.stopPrevented(this);
-            } else if (stoppedNanos.isEmpty()) {
+            } else if (!programRuns && stoppedNanos.isEmpty()) {
                 stoppedNanos = OptionalLong.of(cluster.now);
             }
             then.accept(!programRuns && behaviors.getOrDefault(Word.STATUS, Behavior.SUCCEED) == Behavior.SUCCEED);
@@ -248,6 +261,7 @@ final class SimHost {
         killServer();
         log("supervisor is killed");
         supervisors.clear();
+        killAt = OptionalLong.empty();
         calls.clear();
         cluster.checks.stopPrevented(this);
     }

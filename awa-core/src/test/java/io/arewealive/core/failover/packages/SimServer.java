@@ -220,6 +220,8 @@ class SimServer implements LocalNode {
         } else if (decision instanceof PackageDecision.ExtendStop) {
             host.watchdog.permit(leaseRemaining(run.orElseThrow().token()).plus(definition.stopAllowance()));
             call.orElseThrow().extend(definition.stop());
+        } else if (decision instanceof PackageDecision.KillUnitsAt kill) {
+            host.killAt = OptionalLong.of(kill.nanos().orElse(Long.MAX_VALUE));
         } else if (decision instanceof PackageDecision.CancelFence) {
             fence.ifPresent(host::cancel);
         } else if (decision instanceof PackageDecision.Fence request) {
@@ -289,6 +291,7 @@ class SimServer implements LocalNode {
             run = Optional.of(start.run());
             runs++;
             host.stoppedNanos = OptionalLong.empty();
+            host.killAt = OptionalLong.empty();
             isStopping = false;
             boolean isPermitted = !supervisor.isEnding();
             if (isPermitted) {
@@ -312,6 +315,7 @@ class SimServer implements LocalNode {
     private SimHost.ScriptCall adopt(PackageDecision.Start start) {
         runs++;
         host.stoppedNanos = OptionalLong.empty();
+        host.killAt = OptionalLong.empty();
         isStopping = false;
         adopted = Optional.of(start.run());
         return host.call(Word.STATUS, definition.status(), works -> {

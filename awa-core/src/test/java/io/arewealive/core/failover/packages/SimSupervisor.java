@@ -4,6 +4,7 @@ import io.arewealive.core.failover.packages.host.StopSupervisor;
 import io.arewealive.core.failover.packages.records.Presence;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A model of the {@link StopSupervisor} with one package. */
 final class SimSupervisor {
@@ -53,6 +54,10 @@ final class SimSupervisor {
         isEnding |= !host.server.equals(Optional.of(owner)) || (run.isPresent() && host.cluster.now >= permittedUntil);
         if (isEnding && host.cluster.now >= nextStop) {
             nextStop = Long.MAX_VALUE;
+            if (host.killAt.isEmpty()
+                    && run.filter(Presence.Run::reliesOnTimeout).isPresent()) {
+                host.killAt = OptionalLong.of(permittedUntil + limit.toNanos());
+            }
             run.ifPresentOrElse(any -> host.callStop(limit, this::stopped), () -> stopped(true));
         }
     }

@@ -8,6 +8,7 @@ import io.arewealive.exec.Execution;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Starts, stops and checks a package on this node. */
 public interface PackageControl {
@@ -39,6 +40,18 @@ public interface PackageControl {
      * stop has failed. With {@code AWA_LOOK} it only checks the status once.
      */
     String stopLine(PackageToken run);
+
+    /** Returns a shell command that kills all systemd units of the package and prints their names; empty if it has no unit. */
+    default Optional<String> killLine() {
+        String commands = resources().stream()
+                .flatMap(resource -> resource.killCommand().stream())
+                .map(command -> command + " & ")
+                .collect(Collectors.joining());
+        return resources().stream()
+                .filter(Resource::isUnit)
+                .findFirst()
+                .map(unit -> unit.prelude() + commands + "wait");
+    }
 
     /** Returns a unit that systemd is still stopping, and for whose stop no operator has set a limit. Asks systemd, and waits briefly. */
     default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {

@@ -37,6 +37,7 @@ public final class StopSupervisor implements AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.of(StopSupervisor.class);
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration EXIT_GRACE = Duration.ofMillis(200);
 
     /** The file with the process id of the shell. */
@@ -215,12 +216,42 @@ public final class StopSupervisor implements AutoCloseable {
     public void extendStop(long token, Supplier<Duration> time) throws IOException {
         long now = uptime();
         Duration more = time.get();
-        if (!more.isZero()) { // in place and with a fixed length, so that no reader finds the file empty
-            Files.writeString(
-                    mark(token, EXTENSION),
-                    String.format(Locale.ROOT, "%18d%n", now + more.toMillis() / 10),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE);
+        if (!more.isZero()) {
+            writeUptime(mark(token, EXTENSION), now + more.toMillis() / 10);
+        }
+    }
+
+    /** Writes in place and with a fixed length, so that no reader finds the file empty. */
+    private static void writeUptime(Path file, long hundredths) throws IOException {
+        Files.writeString(
+                file,
+                String.format(Locale.ROOT, "%18d%n", hundredths),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+    }
+
+    /**
+     * Registers the shell command that kills the units of a package whose stop is late. By default, the deadline is the expiry of the
+     * permission plus the time limit of the stop.
+     */
+    public void registerKill(long token, String command) throws IOException {
+        ask("kill", token + "", KILL_TIMEOUT.toSeconds() + " " + command);
+    }
+
+    /** Sets the time from now after which the units are killed, or cancels the kill. The clock is read first, so that a pause adds no time. */
+    public void setKillDeadline(long token, Supplier<Optional<Duration>> time) throws IOException {
+        long now = uptime();
+        writeUptime(
+                mark(token, "deadline"),
+                time.get().map(left -> Math.max(1, now + left.toMillis() / 10)).orElse(0L));
+    }
+
+    /** Returns the names of the units that were killed at the deadline. */
+    public List<String> killedUnits(long token) {
+        try {
+            return Files.readString(mark(token, "killed")).strip().lines().toList();
+        } catch (IOException e) {
+            return List.of();
         }
     }
 

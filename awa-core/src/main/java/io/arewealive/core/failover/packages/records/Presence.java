@@ -112,6 +112,11 @@ public record Presence(
             return isFrozen || (slowStop.isPresent() && !guard.byWatchdog());
         }
 
+        /** Returns whether other nodes take over after a timeout, with neither a fence nor a watchdog to make sure of the stop. */
+        public boolean reliesOnTimeout() {
+            return !isFrozen && !hasFence && !guard.byWatchdog();
+        }
+
         /** Returns a copy to which no report of a stop supervisor applies. */
         public Run unsupervised() {
             return new Run(token, isFrozen, hasFence, guard, "", "");

@@ -6,6 +6,7 @@ import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.failover.LeadershipOptions;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What the {@link PackageMachine} asks its node to do. */
 public sealed interface PackageDecision {
@@ -27,6 +28,9 @@ public sealed interface PackageDecision {
 
     /** Gives the {@link Stop} in progress its whole time limit again from now, if the lease still lasts. The watchdog waits as long. */
     record ExtendStop() implements PackageDecision {}
+
+    /** Sets when the systemd units are killed if no {@link Stop} has succeeded, by the monotonic clock; empty for never. */
+    record KillUnitsAt(OptionalLong nanos) implements PackageDecision {}
 
     /** Ends the {@link Fence} that is in progress. */
     record CancelFence() implements PackageDecision {}

@@ -43,6 +43,7 @@ final class RunRules {
     private final CandidacyRules candidacy;
     private final ProbeRules probes;
     private final PendingReports reports;
+    private final KillDeadline kill = new KillDeadline();
 
     private Phase phase = Phase.IDLE;
     private PackageDefinition definition = PackageDefinition.DEFAULT;
@@ -95,6 +96,7 @@ final class RunRules {
             case STARTING, RUNNING ->
                 lease(step).ifPresentOrElse(lease -> watch(step, lease), () -> stop(step, Optional.empty()));
             case STOPPING -> {
+                kill.decide(step, run, definition);
                 callIfDue(step, PackageDecision.Stop::new);
                 plannedStop
                         .flatMap(each -> each.findSlowStop(step, run.token()))
@@ -236,6 +238,7 @@ final class RunRules {
             return;
         }
         postponeOverdue(step, lease.left());
+        kill.renew(step, lease.left(), definition);
         run = describe(
                 step, run.token(), run.failureDigest()); // the control or the stop supervisor may have been replaced
         lastCheck
@@ -290,6 +293,7 @@ final class RunRules {
                 ? Optional.of(PlannedStop.begin(step, definition))
                 : Optional.empty();
         reports.addIfChanged(step, run, why.isEmpty() ? PackageState.HALTING : PackageState.FAILING, why);
+        kill.decide(step, run, definition);
         callAfter(step, Duration.ZERO);
         callIfDue(step, PackageDecision.Stop::new);
     }

@@ -6,6 +6,8 @@
 #   held TOKEN LIMIT TROUBLE STOP   registers a package before it starts: the shell command that stops it, its time limit in seconds, and the
 #                            secret that proves that the package could not be stopped
 #   after TOKEN CENTIS FILE ...   delays the stop of a package until the runs with these start files are stopped, at most for this time
+#   kill TOKEN SECONDS COMMAND   sets the shell command that kills the systemd units of a package if its stop has not succeeded by the time
+#                            in TOKEN.deadline, and the time limit of that command
 #   until CENTIS             permits all packages to run until this value of /proc/uptime, in hundredths of a second; "expired" follows then
 #   stop TOKEN               stops a package now; "stopped TOKEN CODE" follows, with the exit code of its stop command
 #   free TOKEN               removes a stopped package and its files
@@ -68,6 +70,39 @@ store() { # FILE TEXT: on a full disk the file stays empty, so its existence mus
   echo "$2" >"$dir/$1" || [ -e "$dir/$1" ] || mv "$dir/$1-spare" "$dir/$1"
 }
 
+# The deadline is the value of /proc/uptime shortly before other nodes may assume that the package is stopped, or 0 if they may not.
+is_kill_pending() { # TOKEN: sets deadline and now
+  read_now
+  [ ! -e "$dir/$1.killed" ] && ! is_stopped "$1" && read -r deadline 2>/dev/null <"$dir/$1.deadline" && [ "${deadline:-0}" -gt 0 ]
+}
+
+kill_at_deadline() { # TOKEN
+  while is_kill_pending "$1"; do
+    if [ "$now" -ge "$deadline" ]; then
+      store "$1.killed" "$(timeout -s KILL "$kill_limit" sh -c "$killer")"
+      return
+    fi
+    sleep 0.05
+  done
+}
+
+start_kill_timer() { # TOKEN: the timer outlasts a failed stop, because the lease may expire between two attempts
+  eval "killer=\${killer_$1-} kill_limit=\${kill_limit_$1-} delay=\${delay_$1-0}"
+  [ -n "$killer" ] || return 0
+  deadline=''
+  read -r deadline <"$dir/$1.deadline"
+  # The server has set the deadline, unless this shell began the stop by itself.
+  [ -n "$deadline" ] || printf '%18d\n' $((until + delay + limit * 100)) 1<>"$dir/$1.deadline"
+  if read -r timer 2>/dev/null <"$dir/$1.timer" && kill -0 "$timer" 2>/dev/null; then return; fi
+  { kill_at_deadline "$1"; rm -f "$dir/$1.timer"; } </dev/null >/dev/null 2>&1 &
+  echo $! >"$dir/$1.timer"
+}
+
+await_kill() { # TOKEN: waits for a kill that is due within a second, and succeeds if units were killed
+  while is_kill_pending "$1" && [ $((deadline - now)) -lt 100 ] && [ $((now - deadline)) -lt $((kill_limit * 100)) ]; do sleep 0.02; done
+  grep -qs . "$dir/$1.killed"
+}
+
 finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command, kills remaining processes, removes addresses
   if [ -e "$dir/$1.stopped" ]; then # by the shell before this one. Its commands may need packages that were stopped after it
     echo "stopped $1 0"
@@ -75,6 +110,9 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
   fi
   eval "limit=\$limit_$1 stop=\$stop_$1"
   store "$1.closed" ''
+  start_kill_timer "$1"
+  may_kill=''
+  if is_kill_pending "$1"; then may_kill=1; fi
   if [ "$stop" = true ]; then remove_addresses "$1"; fi # it has no processes, and other nodes wait only briefly
   start=''
   while read -r each _; do start=$each; done 2>/dev/null <"$dir/$1.start"
@@ -82,6 +120,7 @@ finish() { # TOKEN: forbids starts, kills one in progress, runs the stop command
   await_order "$1"
   : >"$dir/$1.log"
   try_stop "$1"
+  if [ -n "$may_kill" ] && await_kill "$1" && [ "$code" -ne 0 ]; then try_stop "$1"; fi # stops the resources that the units were using
   # shellcheck disable=SC2086
   while pids=$(left "$1") && [ -n "$pids" ]; do kill -KILL $pids 2>/dev/null; done
   if [ "$code" -ne 0 ]; then # the package may be stopped nevertheless; with AWA_LOOK the command only checks that
@@ -161,7 +200,11 @@ end() { # [gone]: stops all packages, and sends the proof only if all are stoppe
     [ -n "${1-}" ] || exit 1
     tries=$((tries + 1)) waits=0
     while [ "$waits" -lt 20 ]; do
-      [ -d "$dir" ] && [ ! -e "$dir/next" ] && [ "$tries" -lt 10000 ] || exit 1
+      if [ ! -d "$dir" ] || [ -e "$dir/next" ] || [ "$tries" -ge 10000 ]; then
+        # The next server waits for this shell, so that no kill can hit a new start.
+        for token in $all; do while is_kill_pending "$token" && [ $((now - deadline)) -lt 500 ]; do sleep 0.05; done; done
+        exit 1
+      fi
       waits=$((waits + 1))
       sleep 0.25
     done
@@ -200,6 +243,11 @@ while :; do
         esac
         ;;
       after) eval "delay_$a=\$b first_$a=\$c" ;;
+      kill)
+        eval "kill_limit_$a=\$b killer_$a=\$c"
+        [ -s "$dir/$a.deadline" ] || printf '%18s\n' '' >"$dir/$a.deadline" # the disk may be full at the stop
+        true >>"$dir/$a.killed-spare"
+        ;;
       until) until=$a ;;
       stop)
         without "$a" "$held" && held=$others
@@ -208,7 +256,7 @@ while :; do
       free)
         without "$a" "$held" && held=$others
         without "$a" "$all" && all=$others
-        unset "limit_$a" "trouble_$a" "stop_$a" "delay_$a" "first_$a"
+        unset "limit_$a" "trouble_$a" "stop_$a" "delay_$a" "first_$a" "killer_$a" "kill_limit_$a"
         rm -f "$dir/$a".*
         ;;
       tell) ears="$a $b $c" ;;

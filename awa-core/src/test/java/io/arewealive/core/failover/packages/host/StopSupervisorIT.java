@@ -77,6 +77,38 @@ class StopSupervisorIT {
         assertFalse(Files.exists(supervisor.mark(7, "closed")));
     }
 
+    /** Registers a package whose stop fails until its unit is killed. */
+    private Path registerSlowUnit() throws IOException {
+        Path killed = directory.resolve("unit-killed");
+        supervisor.register(7, Duration.ofSeconds(2), STOP_FAILURE_SECRET, "test -e " + killed);
+        supervisor.registerKill(7, "touch " + killed + "; echo db.service");
+        return killed;
+    }
+
+    @Test
+    void killsUnitsByItselfAfterThePermissionHasExpired() throws Exception {
+        Path killed = registerSlowUnit();
+
+        supervisor.extendPermission(() -> Optional.of(Duration.ZERO));
+
+        await().atMost(MINUTE).until(() -> supervisor.killedUnits(7), List.of("db.service")::equals);
+        assertTrue(Files.exists(killed));
+    }
+
+    @Test
+    void killsUnitsOnlyAtTheDeadlineOfTheServerAndThenCompletesTheStop() throws Exception {
+        Path killed = registerSlowUnit();
+        for (Optional<Duration> time : List.of(Optional.<Duration>empty(), Optional.of(Duration.ofHours(1)))) {
+            supervisor.setKillDeadline(7, () -> time);
+            assertEquals(1, supervisor.stop(7, MINUTE));
+            assertFalse(Files.exists(killed));
+        }
+
+        supervisor.setKillDeadline(7, () -> Optional.of(Duration.ZERO));
+
+        assertEquals(0, supervisor.stop(7, MINUTE));
+    }
+
     /** Nodes of different clusters may use the same token on one host. */
     @Test
     void doesNotStopPackageOfAnotherNodeWithSameToken() throws Exception {
