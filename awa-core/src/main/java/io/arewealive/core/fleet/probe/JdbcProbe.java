@@ -11,13 +11,16 @@ import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
@@ -33,10 +36,24 @@ final class JdbcProbe implements ObservingProbe {
     /** The class of SQL states for a missing right or table, which no restart brings back. */
     private static final String ACCESS_RULE_VIOLATION = "42";
 
+    /** The SQL states for a statement that was canceled or has timed out, also while it waited for a lock. */
+    private static final Set<String> CANCELED = Set.of("57014", "55P03", "70100", "HY008", "HYT00");
+
+    /** The errors of MySQL for a lock wait timeout and for max_execution_time, which have no SQL state of their own. */
+    private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3024);
+
+    /** A restart would abort whatever holds the lock, such as a schema migration. */
+    private static final Observation SLOW_QUERY = Observation.of(
+            StateCode.STATEMENT_FAILED,
+            ProbeCalls.NO_RESTART + "the login succeeded, but the query timed out or was canceled; look for locks",
+            Presence.ANSWERING,
+            Evidence.NONE);
+
     private final String url;
     private final Properties login = new Properties();
     private final String query;
     private final Driver driver;
+    private volatile boolean hasLoggedIn;
 
     private JdbcProbe(PartSettings settings) {
         url = settings.require("url");
@@ -86,15 +103,20 @@ final class JdbcProbe implements ObservingProbe {
 
     @Override
     public Observation observe(Instant now, Duration timeout) throws SQLException {
+        hasLoggedIn = false;
         try (Connection connection = driver.connect(url, login)) {
             if (connection == null) {
                 throw new SQLException("the driver does not accept the URL");
             }
+            hasLoggedIn = true;
             try (Statement statement = connection.createStatement()) {
                 statement.setQueryTimeout(Math.max(1, Math.toIntExact(timeout.toSeconds())));
                 statement.execute(query);
                 return Observation.HEALTHY;
             } catch (SQLException e) {
+                if (isTimeout(e)) {
+                    return SLOW_QUERY;
+                }
                 boolean isOfStatement = String.valueOf(e.getSQLState()).startsWith(ACCESS_RULE_VIOLATION);
                 return Observation.of(
                         StateCode.STATEMENT_FAILED,
@@ -109,6 +131,18 @@ final class JdbcProbe implements ObservingProbe {
             }
             throw e;
         }
+    }
+
+    @Override
+    public Optional<Observation> partialResult() {
+        return hasLoggedIn ? Optional.of(SLOW_QUERY) : Optional.empty();
+    }
+
+    private static boolean isTimeout(SQLException e) {
+        return e instanceof SQLTimeoutException
+                || CANCELED.contains(String.valueOf(e.getSQLState()))
+                || MYSQL_TIMEOUTS.contains(e.getErrorCode())
+                || ProbeCalls.isCausedBy(e, SocketTimeoutException.class);
     }
 
     /** A server that refuses a login, has too many clients, or recovers, is running. */

@@ -65,7 +65,9 @@ public final class ProbeCalls {
 
     /** Returns the result of a probe that has exceeded its time. */
     public static Observation timedOut(Probe probe, Duration timeout) {
-        return noResponse(probe, "no answer within " + Units.format(timeout), Presence.SILENT, Evidence.RESTART);
+        Optional<Observation> partial = probe instanceof ObservingProbe own ? own.partialResult() : Optional.empty();
+        return partial.orElseGet(() ->
+                noResponse(probe, "no answer within " + Units.format(timeout), Presence.SILENT, Evidence.RESTART));
     }
 
     /** Only a broken connection suggests a restart. That would mend neither a name, a route or a certificate, nor a fault of the probe. */
