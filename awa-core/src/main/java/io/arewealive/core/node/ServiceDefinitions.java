@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.execution.ShellAction;
@@ -115,8 +116,10 @@ final class ServiceDefinitions implements DefinitionSource {
         if (commands.isProbeLocal(probe instanceof ObservingProbe own && own.examinesOwnHost())) {
             local.add(Handling.PROBE);
         }
+Handling handling = Handling.ofService(local, commands.restarts(), commands.packageName());
+List<String> units = commands.startedUnits();
         return new ServiceDefinition(Level.SERVICES, service, probe, actions(settings, timeout), timeout)
-                .with(Handling.ofService(local, commands.restarts(), commands.packageName()))
+                .with(units.isEmpty() ? handling : handling.withUnits(new SystemdUnits(units, context.exec())))
                 .withFingerprint(settings.fingerprint());
     }
 

@@ -21,6 +21,8 @@ public record ServiceCommands(ServiceSettings service) {
     private static final Pattern PROCESS_SEARCH = Pattern.compile(PROGRAM + "(?:pgrep|pidof)\\s.*", Pattern.DOTALL);
     private static final Pattern NO_UNIT =
             Pattern.compile("-.*|.*/.*|sudo|systemctl|service|(re)?start|stop|reload|true|exit|\\d*");
+    private static final Pattern UNIT_START =
+            Pattern.compile("(?!.*\\s(?:--user|-M|--machine)).*\\s(?:re)?start(?:\\s.*)?");
     private static final Pattern OTHER_HOST = Pattern.compile("\\s(?:-H|--host)");
 
     /** The commands that decide whether the service runs. A package that runs it does that alone. */
@@ -98,6 +100,23 @@ public record ServiceCommands(ServiceSettings service) {
         return LIFECYCLE.stream()
                 .flatMap(action -> unitsIn(byAction().getOrDefault(action, "")).stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the units that its commands are certain to start on this host. Unlike {@link #units}, it omits whatever is in doubt. */
+    public List<String> startedUnits() {
+        Set<String> units = new TreeSet<>();
+        for (String action : List.of("start", "restart")) {
+            String line = byAction().getOrDefault(action, "");
+            if (line.contains("||") || (line.matches("(?s).*['\"].*") && !callsServiceManager(line))) {
+                continue; // it has alternatives, or the quoted part may run elsewhere, as with ssh
+            }
+            for (String command : line.split("[;&\n]+", -1)) {
+                if (UNIT_START.matcher(command).matches()) {
+                    units.addAll(unitsIn(command));
+                }
+            }
+        }
+        return List.copyOf(units);
     }
 
     /** Returns the units that a command passes to the service manager of its host. */

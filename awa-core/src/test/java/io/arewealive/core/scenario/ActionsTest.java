@@ -264,7 +264,12 @@ class ActionsTest {
             each.state = WRONG;
         }
         cluster.run(35);
-        operator.act(ActionType.START, cluster.n1.host);
+        assertEquals(
+                16,
+                cluster.commands.stream().filter(each -> each.contains("start")).count());
+
+        cluster.commands.clear();
+        operator.act(ActionType.START, cluster.n1.host); // the waiting repairs yield to these
         assertEquals(
                 16,
                 cluster.commands.stream().filter(each -> each.contains("start")).count());

@@ -1,5 +1,6 @@
 package io.arewealive.core.scenario;
 
+import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.core.fleet.probe.ObservingProbe;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.CheckRepair;
@@ -68,6 +69,9 @@ public final class Daemon {
     CheckRepair.Outcome actionOutcome = CheckRepair.Outcome.SUCCEEDED;
     int probes;
 
+    /** What systemd reports; null if the commands name no unit. */
+    UnitState unit;
+
     private final Scenario scenario;
     private Level level = Level.SERVICES;
     private Service service;
@@ -122,6 +126,7 @@ public final class Daemon {
     /** Adds it to the settings of these nodes. */
     public Daemon on(ScenarioNode... nodes) {
         key = level.key(name);
+Handling handling = Handling.ofService(local, restarts, packageName);
         for (ScenarioNode node : nodes) {
             Map<String, ServiceAction> actions = new HashMap<>();
             commands.forEach(command -> actions.put(command, variables -> run(node, command, variables)));
@@ -133,7 +138,7 @@ public final class Daemon {
                     actions,
                     Duration.ofSeconds(ACTION_TIMEOUT),
                     fingerprint,
-                    Handling.ofService(local, restarts, packageName)));
+                    unit == null ? handling : handling.withUnits(() -> unit)));
         }
         return this;
     }

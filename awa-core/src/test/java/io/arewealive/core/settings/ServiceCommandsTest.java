@@ -54,4 +54,23 @@ class ServiceCommandsTest {
     void hostIsThatOfTheUrl(String url, String host) {
         assertEquals(host, new ServiceSettings("db", Map.of("url", url)).host());
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+            sudo systemctl restart --no-block a b.socket ~ [a.service, b.socket]
+            service nginx start                          ~ [nginx.service]
+            rm -f pid; systemctl start a && sleep 1      ~ [a.service]
+            systemctl daemon-reload && run nginx         ~ []
+            systemctl --user start a                     ~ []
+            systemctl -H far start a                     ~ []
+            systemctl start a || systemctl start b       ~ []
+            ssh far 'sync; systemctl start a'            ~ []
+            """)
+    void findsOnlyUnitsThatCertainlyStartOnThisHost(String start, String units) {
+        assertEquals(
+                units,
+                new ServiceCommands(new ServiceSettings("web", Map.of("start", start)))
+                        .startedUnits()
+                        .toString());
+    }
 }

@@ -1,5 +1,7 @@
 package io.arewealive.core.fleet.action;
 
+import io.arewealive.core.fleet.service.UnitState;
+import java.util.function.Supplier;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Evidence;
@@ -26,6 +28,7 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
     /** The service that takes over may have been restarted a moment ago, and not been probed since. */
     private static final Duration NEXT_PROBE_TIMEOUT = Duration.ofSeconds(15);
 
+    private static final Duration SYSTEMD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Returns the first step. */
@@ -77,13 +80,24 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
                 command,
                 nanos -> target.level() == Level.INSTANCES
                         ? Step.DONE
-                        : Step.until(
-                                Observation::serves,
-                                nanos + target.actionTimeout().toNanos(),
-                                (last, end) -> last.serves()
-                                        ? restoreRole()
-                                        : Step.failed(
-                                                "its command succeeded, but it does not respond: " + last.text())));
+                        : awaitResponse(nanos, nanos + target.actionTimeout().toNanos()));
+    }
+
+    /** Waits for a started service. It asks systemd in between, because waiting for a failed unit would only delay its repair. */
+    private Step awaitResponse(long nanos, long endNanos) {
+        Supplier<UnitState> units = target.handling().units().orElse(null);
+        long untilNanos = units == null ? endNanos : nanos + Math.min(endNanos - nanos, SYSTEMD_INTERVAL.toNanos());
+        return Step.until(Observation::serves, untilNanos, (last, now) -> {
+            if (last.serves()) {
+                return restoreRole();
+            }
+            if (units == null || now - endNanos >= 0) {
+                return Step.failed("its command succeeded, but it does not respond: " + last.text());
+            }
+            return new Step.AskSystemd(units, (state, later) -> state instanceof UnitState.Down down
+                    ? Step.failed("its command succeeded, but the unit is down again; see systemctl status " + down.unit())
+                    : new Step.Pause(POLL_INTERVAL, next -> awaitResponse(next, endNanos)));
+        });
     }
 
     /** A daemon such as Redis starts with the role in its own configuration, and would be a second master. */

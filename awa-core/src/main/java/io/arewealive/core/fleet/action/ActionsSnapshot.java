@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.action;
 
+import java.util.OptionalLong;
 import static java.util.Comparator.comparing;
 
 import io.arewealive.core.base.values.Backoff;
@@ -135,6 +136,15 @@ public record ActionsSnapshot(
                                         || (rules.isInCluster(key)
                                                 && action.is(ActionState.RUNNING)
                                                 && !action.options().isRepair()))))
+                .findFirst();
+    }
+
+    /** Returns a requested action that waits for nothing but this repair. */
+    public Optional<Action> requestBehind(Action repair) {
+        return actions.values().stream()
+                .filter(action -> action.is(ActionState.WAITING) && action.when().isEmpty())
+                .filter(action -> action.order().key().equals(repair.order().key()))
+                .filter(action -> before(action).isEmpty() || action.after().equals(OptionalLong.of(repair.id())))
                 .findFirst();
     }
 

@@ -217,14 +217,11 @@ public final class ActionExecutor {
                     ? steps.ofRetry(action.order(), now)
                     : steps.of(action.order(), now);
         } else {
-            var view = new FleetView(
-                    context.records().snapshot(),
-                    context.snapshot().get(),
-                    context.wall().get());
-            first = new RepairRules(view)
+            
+            first = new RepairRules(view())
                     .forbidQueuedRestart(definition.key())
                     .map(why -> Step.failed("it has not begun: " + why))
-                    .orElseGet(steps::ofRepair);
+                    .orElseGet(steps::ofRepair).interruptedBy(() -> view().actions().requestBehind(action).map(request -> "it stopped waiting, because action " + request.id() + " was requested"));
         }
         StepRunner.Commands commands = type -> {
             if (action.options().isRepair()
@@ -248,6 +245,8 @@ public final class ActionExecutor {
                         commands)
                 .start(first);
     }
+
+    private FleetView view() { return new FleetView(context.records().snapshot(), context.snapshot().get(), context.wall().get()); }
 
     private void ended(Action action, ActionAttempt step, Optional<String> problem, long began) {
         synchronized (this) {

@@ -4,6 +4,7 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.Step;
 import io.arewealive.core.fleet.probe.Background;
+import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.probe.TimedProbe;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.show.FailureText;
@@ -46,6 +47,9 @@ public record StepRunner(
                     Optional<String> failure = tryTo(run.command());
                     proceed(() -> run.next().after(failure, now()), result);
                 });
+            } else if (step instanceof Step.AskSystemd ask) {
+                var unused = SystemdUnits.query(ask.units(), background)
+                        .thenAccept(state -> proceed(() -> ask.next().after(state, now()), result));
             } else if (step instanceof Step.Pause pause) {
                 Runnable unused = background.after(
                         pause.time(), () -> proceed(() -> pause.next().apply(now()), result));

@@ -7,6 +7,7 @@ import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionEvents;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.execution.ActionExecutor;
+import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
@@ -246,6 +247,8 @@ public final class MonitorLoop {
             }
         } else if (decision instanceof Decision.RunAction run) {
             runAction(target, run.cause());
+        } else if (decision instanceof Decision.AskSystemd) {
+            askSystemd(target);
         } else if (decision instanceof Decision.ProbeSoon soon) {
             scheduler.probeSoon(soon.target());
         } else if (decision instanceof Decision.ProbeAgain) {
@@ -277,6 +280,11 @@ public final class MonitorLoop {
                         ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(id), action),
                         ActionRecords.LAST_ID.writeAt(all.revision(ActionRecords.LAST_ID, ""), "", id)),
                 List.of(ActionEvents.repairBegins(action, record.reason())));
+    }
+
+    private void askSystemd(TargetController target) {
+        var unused = SystemdUnits.query(target.definition().handling().units().orElseThrow(), workers)
+                .thenAccept(state -> post(() -> target.unitsObserved(state, now())));
     }
 
     private void runAction(TargetController target, Observation cause) {

@@ -198,7 +198,7 @@ public record ServiceOperations(OperationContext context) {
                 new KvWrite.Set(ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(stored), 0)));
     }
 
-    /** Deletes a service that is in no node's settings, with the role that is remembered for it. */
+    /** Deletes a service that is in no node's settings, with its stored role and maintenance. */
     public void delete(String name) {
         String key = Level.SERVICES.key(name);
         context.require(records -> {
@@ -219,7 +219,12 @@ public record ServiceOperations(OperationContext context) {
                         .flatMap(record -> ServiceEvents.removed(key, record))
                         .ifPresent(events::add);
             }
-            if (!registry.isMonitorable(key) && registry.desiredRevision(key) != 0) {
+            // Only the settings of a node can have commands, and such a service remains.
+            boolean hasCommands = registry.allProbers().stream()
+                    .anyMatch(prober ->
+                            !prober.actions().getOrDefault(key, List.of()).isEmpty());
+            boolean isGone = !registry.isMonitorable(key) || (revision != 0 && !hasCommands);
+            if (isGone && registry.desiredRevision(key) != 0) {
                 writes.add(ServiceRecords.DESIRED_STATES.deleteAt(registry.desiredRevision(key), key));
             }
             if (writes.isEmpty()) {

@@ -16,6 +16,9 @@ public sealed interface Decision {
     /** Begins an automatic restart of a service, as an action that this node runs. */
     record Restart(RestartRecord record) implements Decision {}
 
+    /** Asks systemd for the units of a service, and reports the answer to the controller. */
+    record AskSystemd() implements Decision {}
+
     /** Runs the action of a check, and reports its end to the controller. */
     record RunAction(Observation cause) implements Decision {}
 

@@ -94,6 +94,10 @@ final class Repairs {
         failuresInRow = now ? 0 : failuresInRow;
     }
 
+    boolean isForbidden() {
+        return isForbidden;
+    }
+
     /** Waits for the next probe. */
     void postpone() {
         evidence = Optional.empty();

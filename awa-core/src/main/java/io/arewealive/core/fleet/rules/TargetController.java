@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.rules;
 
+import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.core.fleet.registry.AlertSuppression;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Level;
@@ -34,11 +35,12 @@ public final class TargetController {
     private final boolean mayStop;
     private final FailureCrossCheck crossCheck;
     private final Repairs repairs;
+    private final StartupWait startup;
     private ProbeResults results;
     private StateReports reports;
     private boolean isReporter;
     private boolean isRestarter;
-    private boolean hasServed;
+    private boolean awaitsEndOfPause;
     private OptionalLong desiredRevision = OptionalLong.empty();
     private OptionalLong lastProbeNanos = OptionalLong.empty();
     private OptionalLong failingSinceNanos = OptionalLong.empty();
@@ -49,6 +51,7 @@ public final class TargetController {
         this.mayStop = mayStop;
         this.crossCheck = new FailureCrossCheck(definition);
         this.repairs = new Repairs(definition);
+this.startup = new StartupWait(definition);
         this.results = new ProbeResults(definition.service().retries());
         this.reports = new StateReports(definition, mayStop);
     }
@@ -89,7 +92,7 @@ public final class TargetController {
         }
         Optional<StateCode> before = confirmedCode();
         results.add(found);
-        hasServed |= found.serves();
+        startup.observed(found, nanos);
         lastProbeNanos = OptionalLong.of(nanos);
         if (found.isHealthy()) {
             failingSinceNanos = OptionalLong.empty();
@@ -112,6 +115,9 @@ public final class TargetController {
                 ? CONFIRMATION_INTERVAL
                 : definition.service().interval();
     }
+
+    /** Reports the answer to {@link Decision.AskSystemd}. */
+    public void unitsObserved(UnitState state, long nanos) { startup.answered(state, nanos); }
 
     /** Reports the end of {@link Decision.RunAction}. Returns whether to probe the target now. */
     public boolean actionEnded(Observation cause, CheckRepair.Result result, long nanos) {
@@ -148,9 +154,12 @@ public final class TargetController {
         Optional<String> failedDependency = dependency
                 .filter(TargetController::hasFailed)
                 .map(any -> AlertSuppression.failedDependency(definition.info().cluster()));
-        if (repairs.hasEvidence()) {
-            decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add);
-        }
+        boolean wasBlocked = isRepairBlocked();
+awaitsEndOfPause = awaitsEndOfPause && isPausing(view);
+if (repairs.hasEvidence()) { decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add); }
+if (wasBlocked && !isRepairBlocked()) {
+decisions.add(new Decision.ProbeSoon(this)); // the next regular probe may be an hour away
+}
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
             confirmed
                     .filter(found -> !crossCheck.isHandedOver(found, view))
@@ -158,6 +167,12 @@ public final class TargetController {
                     .ifPresent(change -> decisions.add(new Decision.Store(change)));
         }
         return decisions;
+    }
+
+    private boolean isRepairBlocked() { return repairs.isForbidden() || awaitsEndOfPause; }
+
+    private boolean isPausing(FleetView view) {
+        return view.records().restarts(definition.key()).filter(each -> each.isPausing(view.now())).isPresent();
     }
 
     /** Reacts to what operators and other nodes have done. */
@@ -204,31 +219,26 @@ public final class TargetController {
     private Optional<Decision> decideRestart(RepairRules rules, boolean canWrite, long nanos) {
         FleetView view = rules.view();
         Optional<String> ofService = rules.ofService(definition.key());
-        Optional<String> ofNode = rules.ofThisNode(definition)
-                .or(() -> Optional.of("it may still be starting").filter(any -> mayBeStarting(nanos)));
+        Optional<String> ofNode = rules.ofThisNode(definition);
+boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && startup.beginsQuery(nanos);
+Optional<String> local = ofNode.or(() -> startup.reason(failingSinceNanos.orElse(nanos), nanos));
         // An action is shown anyway, and a node on the host of the service may well restart it.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
                         .isEmpty();
         Optional<String> note = ofService
-                .or(() -> ofNode.filter(any -> isOnlyNode))
+                .or(() -> local.filter(any -> isOnlyNode))
                 .filter(any -> view.actions().runningOn(definition.key()).isEmpty());
-        repairs.setForbidden(ofService.isPresent() || ofNode.isPresent(), note.map(why -> "not restarted: " + why));
-        return repairs.confirmedFailure()
-                .filter(any -> canWrite && rules.isAgreed(definition, isReporter))
+        repairs.setForbidden(ofService.isPresent() || local.isPresent(), note.map(why -> "not restarted: " + why));
+        if (asksSystemd) { return Optional.of(new Decision.AskSystemd()); }
+return repairs.confirmedFailure() .filter(any -> canWrite && startup.isUpToDate() && rules.isAgreed(definition, isReporter))
                 .flatMap(cause -> restart(cause, view));
-    }
-
-    /** After a reboot, this node and the service start together. The service gets as long as after a start command. */
-    private boolean mayBeStarting(long nanos) {
-        return !hasServed
-                && nanos - failingSinceNanos.orElse(nanos)
-                        < definition.actionTimeout().toNanos();
     }
 
     private Optional<Decision> restart(Observation cause, FleetView view) {
         Optional<RestartRecord> former = view.records().restarts(definition.key());
-        if (former.filter(each -> each.isPausing(view.now())).isPresent()) {
+        if (isPausing(view)) {
+awaitsEndOfPause = true;
             repairs.postpone();
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.service;
 
+import java.util.function.Supplier;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
@@ -13,13 +14,14 @@ import java.util.TreeSet;
  * @param packageName the package that runs the service
  * @param action the action of a check
  * @param repairedService the name of the service that a check repairs
+ * @param units asks systemd, if the commands of the service name units; the call blocks
  */
 public record Handling(
         Set<String> local,
         boolean restarts,
         Optional<String> packageName,
         Optional<CheckRepair> action,
-        Optional<String> repairedService) {
+Optional<String> repairedService, Optional<Supplier<UnitState>> units) {
 
     public static final String PROBE = "probe";
     public static final Handling NONE = ofService(Set.of(), false, Optional.empty());
@@ -29,10 +31,14 @@ public record Handling(
     }
 
     public static Handling ofService(Set<String> local, boolean restarts, Optional<String> packageName) {
-        return new Handling(local, restarts, packageName, Optional.empty(), Optional.empty());
+        return new Handling(local, restarts, packageName, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static Handling ofCheck(Optional<CheckRepair> action, Optional<String> repairedService) {
-        return new Handling(Set.of(), false, Optional.empty(), action, repairedService);
+        return new Handling(Set.of(), false, Optional.empty(), action, repairedService, Optional.empty());
     }
+
+public Handling withUnits(Supplier<UnitState> query) { return new Handling(local, restarts, packageName, action, repairedService, Optional.of(query)); }
+
+
 }

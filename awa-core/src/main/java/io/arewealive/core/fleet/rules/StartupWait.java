@@ -1,0 +1,95 @@
+package io.arewealive.core.fleet.rules;
+
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.UnitState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Decides whether a failing service may merely be starting or stopping, so that a restart must wait. It asks systemd if the service has a
+ * unit. Each wait is limited to the action timeout. Not thread-safe.
+ */
+final class StartupWait {
+
+    private static final long POLL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private final boolean hasUnits;
+    private final long timeoutNanos;
+    private UnitState unit = new UnitState.Unknown();
+    private boolean isAsking;
+    private boolean isOutdated;
+    private long answerNanos;
+    private OptionalLong servedNanos = OptionalLong.empty();
+    private OptionalLong changingSinceNanos = OptionalLong.empty();
+
+    StartupWait(ServiceDefinition service) {
+        this.hasUnits = service.handling().units().isPresent();
+        this.timeoutNanos = service.actionTimeout().toNanos();
+    }
+
+    void observed(Observation found, long nanos) {
+        isOutdated = hasUnits;
+        if (found.serves()) {
+            servedNanos = OptionalLong.of(nanos);
+            unit = new UnitState.Unknown();
+            changingSinceNanos = OptionalLong.empty();
+        }
+    }
+
+    /** Returns whether to ask systemd now: after each failed probe, and regularly during a wait. {@link #answered} must follow. */
+    boolean beginsQuery(long nanos) {
+        boolean isPollDue = ofUnit(nanos).isPresent() && nanos - answerNanos >= POLL_NANOS;
+        if (isAsking || !(isOutdated || isPollDue)) {
+            return false;
+        }
+        isAsking = true;
+        return true;
+    }
+
+    void answered(UnitState state, long nanos) {
+        unit = state;
+        isAsking = false;
+        isOutdated = false;
+        answerNanos = nanos;
+        changingSinceNanos = state instanceof UnitState.Changing
+                ? OptionalLong.of(changingSinceNanos.orElse(nanos))
+                : OptionalLong.empty();
+    }
+
+    /** Returns whether systemd has answered since the latest probe, or need not be asked. */
+    boolean isUpToDate() {
+        return !isOutdated;
+    }
+
+    /** Returns why a restart must wait. */
+    Optional<String> reason(long failingSinceNanos, long nanos) {
+        // Without an answer from systemd, assume that the service and this node are starting together after a reboot.
+        if (unit instanceof UnitState.Unknown && servedNanos.isEmpty() && nanos - failingSinceNanos < timeoutNanos) {
+            return Optional.of("it may still be starting");
+        }
+        return ofUnit(nanos);
+    }
+
+    private Optional<String> ofUnit(long nanos) {
+        if (unit instanceof UnitState.Changing changing && nanos - changingSinceNanos.orElse(nanos) < timeoutNanos) {
+            return Optional.of("systemd is starting or stopping " + changing.unit());
+        }
+        // A unit with Type=simple is active long before its daemon responds.
+        if (unit instanceof UnitState.Active active
+                && !hasServedSince(active.sinceNanos())
+                && isRecent(active.sinceNanos(), nanos)) {
+            return Optional.of(active.unit() + " may still be starting");
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasServedSince(long nanos) {
+        return servedNanos.isPresent() && servedNanos.getAsLong() - nanos > 0;
+    }
+
+    private boolean isRecent(long thenNanos, long nanos) {
+        return nanos - thenNanos >= 0 && nanos - thenNanos < timeoutNanos;
+    }
+}
