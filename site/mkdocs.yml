@@ -59,6 +59,7 @@ nav:
           - receivers.md
           - alerts.md
           - services.md
+          - replication.md
           - checks.md
       - Operate:
           - security.md

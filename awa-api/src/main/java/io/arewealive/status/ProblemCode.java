@@ -214,7 +214,11 @@ public enum ProblemCode {
     /** A node cannot announce the address of a package, or check it for duplicates. */
     PACKAGE_ADDRESS_IMPAIRED,
     /** A node has chosen a long lease, because it has little CPU time. */
-    LONG_LEASE;
+    LONG_LEASE,
+    /** A service runs as a primary although AWA expects a replica, or the reverse. */
+    ROLE_MISMATCH,
+    /** A replica is disconnected from its primary, or has not finished its initial sync. */
+    REPLICA_DISCONNECTED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

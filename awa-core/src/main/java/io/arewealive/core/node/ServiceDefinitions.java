@@ -1,6 +1,5 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.execution.ShellAction;
@@ -10,6 +9,9 @@ import io.arewealive.core.fleet.probe.InstanceProbe;
 import io.arewealive.core.fleet.probe.ObservingProbe;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
+import io.arewealive.core.fleet.probe.RedisReplication;
+import io.arewealive.core.fleet.probe.ReplicationProbe;
+import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -110,14 +113,15 @@ final class ServiceDefinitions implements DefinitionSource {
                 settings.find("interval").map(Units::duration).orElse(defaultInterval),
                 settings.find("timeout").map(Units::duration).orElse(DEFAULT_TIMEOUT),
                 settings.find("retries").map(Integer::parseInt).orElse(DEFAULT_RETRIES));
-        Probe probe = probe(settings);
+        Probe probe = withReplication(probe(settings), settings);
         var commands = new ServiceCommands(settings);
         Set<String> local = new TreeSet<>(commands.localActions());
         if (commands.isProbeLocal(probe instanceof ObservingProbe own && own.examinesOwnHost())) {
             local.add(Handling.PROBE);
         }
-Handling handling = Handling.ofService(local, commands.restarts(), commands.packageName());
-List<String> units = commands.startedUnits();
+        Handling handling = Handling.ofService(local, commands.restarts(), commands.packageName())
+                .withPort(settings.port());
+        List<String> units = commands.startedUnits();
         return new ServiceDefinition(Level.SERVICES, service, probe, actions(settings, timeout), timeout)
                 .with(units.isEmpty() ? handling : handling.withUnits(new SystemdUnits(units, context.exec())))
                 .withFingerprint(settings.fingerprint());
@@ -156,6 +160,15 @@ List<String> units = commands.startedUnits();
 
     private Probe probe(ServiceSettings settings) {
         return context.initialize(settings.probe(probeTypes.all()));
+    }
+
+    private Probe withReplication(Probe probe, ServiceSettings settings) {
+        Optional<String> command = settings.find("replication");
+        if (command.isPresent()) {
+            return new ReplicationProbe(
+                    probe, ReplicationProbe.command(settings.name(), command.get(), context.exec()));
+        }
+        return settings.isRedis() ? new ReplicationProbe(probe, new RedisReplication(settings)) : probe;
     }
 
     /** Returns the actions that this node can run for the service. */

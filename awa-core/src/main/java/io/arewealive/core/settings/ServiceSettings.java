@@ -1,5 +1,7 @@
 package io.arewealive.core.settings;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.values.UrlHost;
@@ -35,6 +37,7 @@ import java.util.zip.CRC32;
 public record ServiceSettings(String family, String name, Map<String, String> settings) implements PartSettings {
 
     private static final int MAX_SERVICES = 1_000;
+    private static final Pattern URL_PORT = Pattern.compile("[^/]*//[^/?;,]*:(\\d+)(?:[/?;]|$)");
 
     /** Copies the map. */
     public ServiceSettings {
@@ -141,7 +144,8 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                     .isPresent();
             if (isShared) {
                 sum.update((part + "=" + text + "\n").getBytes(UTF_8));
-            }
+} else if (part.equals("replication")) { // the command may differ, but each node needs one
+sum.update(part.getBytes(UTF_8)); }
         });
         return Long.toHexString(sum.getValue());
     }
@@ -162,6 +166,15 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                 .or(() -> find("address"))
                 .or(() -> find("url").flatMap(UrlHost::namesIn))
                 .orElse("127.0.0.1");
+    }
+
+    /** Returns the port of a service: its setting, the one in its URL, or the default of Redis. Empty if there is none. */
+    public String port() {
+        return find("port").or(() -> find("url").map(URL_PORT::matcher).filter(Matcher::lookingAt).map(url -> url.group(1))).orElse(isRedis() ? "6379" : "");
+    }
+
+    public boolean isRedis() {
+        return find("probe").equals(Optional.of("redis"));
     }
 
     /** Returns the providers of probes by kind. One on the class path replaces a built-in one of the same kind. */
@@ -193,10 +206,14 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return providers.get(kind).create(settings);
     }
 
+    boolean changesRoles() { return settings.containsKey("promote") || settings.containsKey("demote"); }
+
     /** Returns the names of the settings that only the probe can use. */
     private List<String> ofProbe() {
         return settings.keySet().stream()
-                .filter(part -> !ServiceKeys.isGeneral(part)
+                .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // for its replication state
+.filter(part -> !(part.equals("port") && changesRoles()))
+.filter(part -> !ServiceKeys.isGeneral(part)
                         && !(family.equals(InstanceKeys.INSTANCES)
                                 && List.of("ip", "status").contains(part)))
                 .toList();

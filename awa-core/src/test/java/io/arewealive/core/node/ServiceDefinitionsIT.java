@@ -10,6 +10,7 @@ import io.arewealive.core.fleet.execution.ShellAction;
 import io.arewealive.core.fleet.probe.ProbeCalls;
 import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
+import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
@@ -79,7 +80,7 @@ class ServiceDefinitionsIT {
         assertEquals(
                 new Service("db", "tcp", "tcp", "na", "", "db.test", Duration.ofSeconds(17), Duration.ofSeconds(3), 2),
                 db.service());
-        assertEquals(Handling.NONE, db.handling());
+        assertEquals(Handling.NONE.withPort("1"), db.handling());
         assertEquals(Duration.ofMinutes(5), db.actionTimeout());
     }
 
@@ -100,7 +101,10 @@ class ServiceDefinitionsIT {
                         Duration.ofSeconds(7),
                         4),
                 db.service());
-        assertEquals(Handling.ofService(Set.of("probe", "start", "restart"), true, Optional.empty()), db.handling());
+        assertEquals(
+                Handling.ofService(Set.of("probe", "start", "restart"), true, Optional.empty())
+                        .withUnits(new SystemdUnits(List.of("db.service"), programs.exec())),
+                db.handling());
         assertEquals(Duration.ofSeconds(9), db.actionTimeout());
         assertEquals(db.actionTimeout(), ((ShellAction) db.actions().get("start")).timeout());
     }

@@ -1,6 +1,5 @@
 package io.arewealive.core.scenario;
 
-import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.core.fleet.probe.ObservingProbe;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.CheckRepair;
@@ -15,6 +14,7 @@ import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.heartbeat.Service;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
@@ -67,6 +67,7 @@ public final class Daemon {
     String fingerprint = "";
     Map<String, String> environment = Map.of();
     CheckRepair.Outcome actionOutcome = CheckRepair.Outcome.SUCCEEDED;
+    String port = "";
     int probes;
 
     /** What systemd reports; null if the commands name no unit. */
@@ -126,7 +127,7 @@ public final class Daemon {
     /** Adds it to the settings of these nodes. */
     public Daemon on(ScenarioNode... nodes) {
         key = level.key(name);
-Handling handling = Handling.ofService(local, restarts, packageName);
+        Handling handling = Handling.ofService(local, restarts, packageName).withPort(port);
         for (ScenarioNode node : nodes) {
             Map<String, ServiceAction> actions = new HashMap<>();
             commands.forEach(command -> actions.put(command, variables -> run(node, command, variables)));

@@ -44,6 +44,9 @@ final class FleetOperator {
         switch (world.random.nextInt(4)) {
             case 0 -> {
                 if (daemon.isDatabase()) {
+                    if (!daemon.isPrimary) {
+                        world.maybeDisconnect(daemon);
+                    }
                     changePrimary(process, all, daemon);
                 } else {
                     request(process, all, order(desired.stopped() ? ActionType.START : ActionType.STOP, daemon));

@@ -19,13 +19,22 @@ import org.junit.jupiter.api.Test;
 class FleetSimulationTest {
     /** How many of 1,000 seeds must reach each state. */
     private static final Map<String, Integer> MINIMA = Map.of(
-            "all repaired", 400,
-            "service restarted", 400,
-            "check repaired", 300,
-            "start after draining", 200,
-            "primary changed", 100,
-            "master without a node", 20,
-            "local command refused", 20);
+            "all repaired",
+            400,
+            "service restarted",
+            400,
+            "check repaired",
+            300,
+            "start after draining",
+            200,
+            "primary changed",
+            100,
+            "switch to a disconnected replica",
+            100,
+            "master without a node",
+            20,
+            "local command refused",
+            20);
 
     private final Long replayed = Long.getLong("test.fleet.seed");
 

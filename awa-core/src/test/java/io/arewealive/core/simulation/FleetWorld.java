@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.NodeNames;
+import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.simulation.SimDaemon.State;
@@ -168,6 +170,30 @@ final class FleetWorld {
         anyProcess().ifPresent(operator::act);
     }
 
+    /** Lets the replica lose its connection just before a switch is requested, so that its stored state is outdated. */
+    void maybeDisconnect(SimDaemon replica) {
+        boolean isAnySwitchOpen = processes()
+                .flatMap(each -> recordsOf(each).actions().values().stream())
+                .flatMap(stored -> stored.record().stream())
+                .anyMatch(action -> action.order().type() == ActionType.DEMOTE);
+        if (!isAnySwitchOpen && random.nextBoolean()) {
+            replica.disconnectedUntilNanos = now() + Plan.any(random, 4, 4, 30) * SECOND;
+            simulation.trace.reached("switch to a disconnected replica", true);
+        }
+    }
+
+    /** A primary that has failed a moment ago may rightly have been taken for dead. */
+    private void checkSuccessor(SimDaemon primary) {
+        boolean hasRunSteadily =
+                primary.isPrimary && primary.at(now()) == State.UP && now() - primary.stateEndNanos > SECOND;
+        for (SimDaemon other : daemons) {
+            require(
+                    !hasRunSteadily || other.replication(now()) != Replication.DISCONNECTED,
+                    "switch to a replica that lacks data",
+                    other);
+        }
+    }
+
     /** Each daemon that fails, and whose node runs, must be repaired. */
     private void awaitRepairs() {
         List<SimDaemon> repairable = daemons.stream()
@@ -268,6 +294,9 @@ final class FleetWorld {
             default -> {
                 if (state == State.DOWN || state == State.HUNG) {
                     throw new IOException(detail);
+                }
+                if (command.equals("demote")) {
+                    checkSuccessor(daemon);
                 }
                 daemon.isPrimary = command.equals("promote");
                 simulation.trace.reached("primary changed", daemon.isPrimary && daemon.role.equals(ServiceInfo.SLAVE));

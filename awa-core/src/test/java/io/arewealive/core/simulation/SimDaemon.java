@@ -4,6 +4,7 @@ import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Evidence;
 import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.heartbeat.StateCode;
 
@@ -19,6 +20,9 @@ final class SimDaemon {
 
     State state = State.UP;
     boolean isPrimary;
+
+    /** Until when it is disconnected, if it is a replica. */
+    long disconnectedUntilNanos;
 
     /** When a state that passes by itself ends. */
     long stateEndNanos;
@@ -69,6 +73,13 @@ final class SimDaemon {
     void start() {
         state = State.UP;
         isPrimary = role.equals(ServiceInfo.MASTER);
+    }
+
+    Replication replication(long nanos) {
+        if (isPrimary) {
+            return Replication.PRIMARY;
+        }
+        return nanos < disconnectedUntilNanos ? Replication.DISCONNECTED : Replication.REPLICATING;
     }
 
     /** Returns the state at this time. */

@@ -115,7 +115,7 @@ final class SimFleet implements Background {
             if (latest.size() > 3) {
                 latest.removeLast();
             }
-            return found;
+            return daemon.isDatabase() && found.serves() ? found.with(daemon.replication(world.now())) : found;
         };
     }
 

@@ -18,18 +18,23 @@ final class VariableSpelling {
             "AWA_BEFORE",
             "AWA_CDS",
             "AWA_CHECK",
+            "AWA_GROUP_ADDRESSES",
             "AWA_HOME",
             "AWA_HOST",
             "AWA_JAVA_OPTS",
             "AWA_LEADERSHIP",
             "AWA_LOOK",
             "AWA_NODE",
+            "AWA_OTHER_HOST",
+            "AWA_OTHER_PORT",
+            "AWA_OTHER_SERVICE",
             "AWA_PACKAGE",
             "AWA_PACKAGE_RUN",
             "AWA_ROLE",
             "AWA_RUN",
             "AWA_RUN_GROUP",
             "AWA_SERVICE",
+            "AWA_SERVICE_PORT",
             "AWA_TOKEN");
 
     private static final int MAX_LENGTH = 100;

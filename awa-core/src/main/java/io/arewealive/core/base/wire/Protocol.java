@@ -79,8 +79,11 @@ public final class Protocol {
     /** From this version on, independent writes to the key-value store can share one command. */
     public static final int SHARED_WRITES = 19;
 
+    /** From this version on, a node keeps the replication state in the records of its services current. Earlier ones ignore that field. */
+    public static final int REPLICATION_STATES = 20;
+
     /** The version of this software. */
-    public static final int VERSION = 19;
+    public static final int VERSION = 20;
 
     private Protocol() {}
 }

@@ -40,7 +40,7 @@ public record Action(
                 new ActionOrder(Level.SERVICES, ActionType.RESTART, service),
                 Optional.empty(),
                 OptionalLong.empty(),
-                new ActionOptions(Optional.empty(), 0, false, true),
+                new ActionOptions(Optional.empty(), 0, false, true, false),
                 "repair=restart",
                 ActionProgress.initial(now).startedBy(self, now));
     }

@@ -8,11 +8,15 @@ import io.arewealive.event.EventType;
 import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Creates the events that report changes of actions. Has no side effects. */
 public final class ActionEvents {
+
+    /** The detail that tells the requester of a completed action what was not verified. */
+    public static final String CAVEAT = "caveat";
 
     private static final int MAX_LISTED = 10;
 
@@ -55,8 +59,16 @@ public final class ActionEvents {
     }
 
     /** Reports that an action has completed. */
-    public static ClusterEventDraft done(Action action, String took) {
-        return notice(action, Severity.INFO, "done", " is done" + by(action) + ", after " + took);
+    public static ClusterEventDraft done(Action action, Optional<String> caveat, String took) {
+        ClusterEventDraft event = notice(
+                action,
+                Severity.INFO,
+                "done",
+                " is done" + by(action) + ", after " + took
+                        + caveat.map(text -> "; " + text).orElse(""));
+        Map<String, String> details = new TreeMap<>(event.details());
+        caveat.ifPresent(text -> details.put(CAVEAT, text));
+        return new ClusterEventDraft(event.type(), event.severity(), event.subject(), event.message(), details);
     }
 
     /** Reports that an action went wrong, and whether it is retried. */

@@ -10,8 +10,10 @@ import java.util.Optional;
  * @param retries the number of further attempts after a failure
  * @param idempotent whether it may be repeated safely, so that it also runs again if its outcome is unknown
  * @param isRepair whether a node has begun it after a failure. It is deleted if it goes wrong: the failure itself remains a problem
+ * @param skipsReplicationCheck whether a switch may promote a replica that lacks data
  */
-public record ActionOptions(Optional<Instant> expires, int retries, boolean idempotent, boolean isRepair) {
+public record ActionOptions(
+        Optional<Instant> expires, int retries, boolean idempotent, boolean isRepair, boolean skipsReplicationCheck) {
 
     /** The maximum number of retries. */
     public static final int MAX_RETRIES = 100;
@@ -21,6 +23,6 @@ public record ActionOptions(Optional<Instant> expires, int retries, boolean idem
 
     /** Creates the options of an action that an operator requests. */
     public ActionOptions(Optional<Instant> expires, int retries, boolean idempotent) {
-        this(expires, retries, idempotent, false);
+        this(expires, retries, idempotent, false, false);
     }
 }

@@ -1,38 +1,33 @@
 package io.arewealive.core.fleet.action;
 
-import io.arewealive.core.fleet.service.UnitState;
-import java.util.function.Supplier;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Evidence;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.UnitState;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The steps of an action on a service or an instance, which verify that the target reaches the intended state. An ambiguous result of a probe proves
  * neither success nor failure. Has no side effects.
  *
  * @param target its definition on the node that runs the action
- * @param isServing tells by its key whether another target is stored as serving
  * @param isDemoted whether an action has made it a replica, although its settings make it the master
  */
-public record ActionSteps(ServiceDefinition target, Predicate<String> isServing, boolean isDemoted) {
+public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
 
     /** An error may come from a daemon that drains, which would block the start, or from a proxy, which never falls silent. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
-
-    /** The service that takes over may have been restarted a moment ago, and not been probed since. */
-    private static final Duration NEXT_PROBE_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration SYSTEMD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Returns the first step. */
-    public Step of(ActionOrder order, long nanos) {
+    public Step of(ActionOrder order) {
         return switch (order.type()) {
             case START -> target.level() == Level.SERVICES ? startUnlessServing(Step.DONE) : start(ActionType.START);
             case STOP, REMOVE -> stop(order.type(), this::isGone, Step.DONE);
@@ -41,16 +36,15 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
                 new Step.Observe((found, now) -> found.serves()
                         ? run(ActionType.PROMOTE, end -> Step.DONE)
                         : Step.failed("it is not running, so it cannot become the master"));
-            case DEMOTE -> demote(order, nanos, nanos + NEXT_PROBE_TIMEOUT.toNanos());
-            case INSTALL, BOOTSTRAP -> run(order.type(), end -> Step.DONE);
+            case DEMOTE, INSTALL, BOOTSTRAP -> run(order.type(), end -> Step.DONE);
         };
     }
 
     /** The same after a failed attempt, which may have started a former master without demoting it. */
-    public Step ofRetry(ActionOrder order, long nanos) {
+    public Step ofRetry(ActionOrder order) {
         return order.type() == ActionType.START && target.level() == Level.SERVICES
                 ? startUnlessServing(restoreRole())
-                : of(order, nanos);
+                : of(order);
     }
 
     /** Returns the first step of an automatic restart. Its request may have been delayed, so the failure is verified once more. */
@@ -94,9 +88,12 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
             if (units == null || now - endNanos >= 0) {
                 return Step.failed("its command succeeded, but it does not respond: " + last.text());
             }
-            return new Step.AskSystemd(units, (state, later) -> state instanceof UnitState.Down down
-                    ? Step.failed("its command succeeded, but the unit is down again; see systemctl status " + down.unit())
-                    : new Step.Pause(POLL_INTERVAL, next -> awaitResponse(next, endNanos)));
+            return new Step.AskSystemd(
+                    units,
+                    (state, later) -> state instanceof UnitState.Down down
+                            ? Step.failed("its command succeeded, but the unit is down again; see systemctl status "
+                                    + down.unit())
+                            : new Step.Pause(POLL_INTERVAL, next -> awaitResponse(next, endNanos)));
         });
     }
 
@@ -146,17 +143,5 @@ public record ActionSteps(ServiceDefinition target, Predicate<String> isServing,
 
     private static boolean isSilent(Observation found) {
         return found.presence() != Presence.ANSWERING && !found.serves();
-    }
-
-    /** Requires that the service which takes over is running. */
-    private Step demote(ActionOrder order, long nanos, long endNanos) {
-        Optional<String> missing = order.counterpart()
-                .filter(other -> !isServing.test(order.level().key(other)));
-        if (missing.isEmpty()) {
-            return run(ActionType.DEMOTE, end -> Step.DONE);
-        }
-        return nanos - endNanos > 0
-                ? Step.failed(missing.get() + " is not running, so " + order.name() + " keeps its role")
-                : new Step.Pause(POLL_INTERVAL, later -> demote(order, later, endNanos));
     }
 }

@@ -1,13 +1,14 @@
 package io.arewealive.core.fleet.action;
 
-import java.util.OptionalLong;
 import static java.util.Comparator.comparing;
 
 import io.arewealive.core.base.values.Backoff;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.ReplicationRecord;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -88,6 +90,25 @@ public record ActionsSnapshot(
         return new MasterRules(states, actions.values());
     }
 
+    /** Returns the replication state of a service; empty if it has none, or if a node of an earlier version monitors it and leaves it outdated. */
+    public Optional<ReplicationRecord> replication(String key) {
+        ServiceRecord record = states.get(key);
+        if (record == null || record.replication().isEmpty()) {
+            return Optional.empty();
+        }
+        NodeId monitor = Prober.of(key, available).map(Prober::node).orElse(null);
+        boolean isOutdated = nodes.stream()
+                .anyMatch(node -> node.id().equals(monitor)
+                        && node.protocol().orElse(Protocol.VERSION) < Protocol.REPLICATION_STATES);
+        return isOutdated ? Optional.empty() : record.replication();
+    }
+
+    /** Returns whether a service was running at its last confirmed probe. */
+    public boolean isServing(String key) {
+        ServiceRecord record = states.get(key);
+        return record != null && record.responds();
+    }
+
     public ServiceHomes homes() {
         return new ServiceHomes(probers, states, nodes);
     }
@@ -142,7 +163,8 @@ public record ActionsSnapshot(
     /** Returns a requested action that waits for nothing but this repair. */
     public Optional<Action> requestBehind(Action repair) {
         return actions.values().stream()
-                .filter(action -> action.is(ActionState.WAITING) && action.when().isEmpty())
+                .filter(action ->
+                        action.is(ActionState.WAITING) && action.when().isEmpty())
                 .filter(action -> action.order().key().equals(repair.order().key()))
                 .filter(action -> before(action).isEmpty() || action.after().equals(OptionalLong.of(repair.id())))
                 .findFirst();

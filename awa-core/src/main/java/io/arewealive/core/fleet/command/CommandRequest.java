@@ -106,7 +106,9 @@ record CommandRequest(JsonObject whole, JsonObject command) {
             return new ActionOptions(
                     text(object, "expires").map(time -> now.plus(Units.duration(time))),
                     retries,
-                    object.getOrDefault("idempotent", JsonValue.FALSE) == JsonValue.TRUE);
+                    object.getOrDefault("idempotent", JsonValue.FALSE) == JsonValue.TRUE,
+                    false,
+                    object.getBoolean("skip_replication_check", false));
         } catch (IllegalArgumentException e) {
             throw CommandException.notUnderstood(String.valueOf(e.getMessage()));
         }

@@ -9,8 +9,11 @@ import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionEvents;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.action.ActionSteps;
+import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
+import io.arewealive.core.fleet.action.CommandEnvironment;
 import io.arewealive.core.fleet.action.Step;
+import io.arewealive.core.fleet.action.SuccessorCheck;
 import io.arewealive.core.fleet.probe.Background;
 import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
@@ -21,7 +24,6 @@ import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceInfo;
-import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
@@ -89,6 +91,7 @@ public final class ActionExecutor {
         private Optional<ClusterEventDraft> notice = Optional.empty();
         private boolean isOver;
         private volatile boolean hasRunCommand;
+        private volatile Optional<String> caveat = Optional.empty();
 
         private ActionAttempt(int attempt) {
             this.number = attempt;
@@ -206,22 +209,35 @@ public final class ActionExecutor {
 
     private CompletableFuture<Optional<String>> start(
             Action action, ActionAttempt step, ServiceDefinition definition, RegistrySnapshot records) {
-        Map<String, String> environment = environment(action, definition, records);
+        Map<String, String> environment = CommandEnvironment.of(
+                action,
+                definition,
+                records.desiredState(definition.key())
+                        .role()
+                        .orElse(definition.info().role()));
         boolean isDemoted = definition.info().role().equals(ServiceInfo.MASTER)
                 && records.desiredState(definition.key()).role().equals(Optional.of(ServiceInfo.SLAVE));
-        var steps = new ActionSteps(definition, this::isServing, isDemoted);
+        var steps = new ActionSteps(definition, isDemoted);
         Step first;
         if (!action.options().isRepair()) {
-            long now = context.nanos().getAsLong();
-            first = action.progress().problem().isPresent()
-                    ? steps.ofRetry(action.order(), now)
-                    : steps.of(action.order(), now);
+
+            first = action.progress().problem().isPresent() ? steps.ofRetry(action.order()) : steps.of(action.order());
+            if (action.order().type() == ActionType.DEMOTE
+                    && action.order().counterpart().isPresent()) {
+                var check = new SuccessorCheck(
+                        action,
+                        revision(records, action),
+                        () -> view().actions(),
+                        definition.actionTimeout(),
+                        why -> step.caveat = Optional.of(why));
+                first = check.before(first, context.nanos().getAsLong());
+            }
         } else {
-            
+
             first = new RepairRules(view())
                     .forbidQueuedRestart(definition.key())
                     .map(why -> Step.failed("it has not begun: " + why))
-                    .orElseGet(steps::ofRepair).interruptedBy(() -> view().actions().requestBehind(action).map(request -> "it stopped waiting, because action " + request.id() + " was requested"));
+                    .orElseGet(() -> Step.interruptible(steps.ofRepair(), () -> reasonToYield(action)));
         }
         StepRunner.Commands commands = type -> {
             if (action.options().isRepair()
@@ -234,6 +250,9 @@ public final class ActionExecutor {
             }
             Map<String, String> variables = new TreeMap<>(environment);
             variables.put(ShellAction.ACTION_VARIABLE, type.word());
+            if (type.role().isPresent()) {
+                variables.putAll(CommandEnvironment.ofRoleChange(action, definition, view().actions()));
+            }
             step.hasRunCommand = true;
             command.run(variables);
         };
@@ -246,7 +265,18 @@ public final class ActionExecutor {
                 .start(first);
     }
 
-    private FleetView view() { return new FleetView(context.records().snapshot(), context.snapshot().get(), context.wall().get()); }
+    private Optional<String> reasonToYield(Action repair) {
+        return view().actions()
+                .requestBehind(repair)
+                .map(request -> "it stopped waiting, because action " + request.id() + " was requested");
+    }
+
+    private FleetView view() {
+        return new FleetView(
+                context.records().snapshot(),
+                context.snapshot().get(),
+                context.wall().get());
+    }
 
     private void ended(Action action, ActionAttempt step, Optional<String> problem, long began) {
         synchronized (this) {
@@ -255,6 +285,7 @@ public final class ActionExecutor {
                     .map(ActionEvents::failed)
                     .orElseGet(() -> ActionEvents.done(
                             action,
+                            step.caveat,
                             Units.format(Duration.ofMillis(
                                     Duration.ofNanos(context.nanos().getAsLong() - began)
                                             .toMillis())))));
@@ -270,30 +301,6 @@ public final class ActionExecutor {
                         .snapshot()
                         .find(ActionRecords.ACTIONS, ActionRecords.name(action.id()))
                         .equals(Optional.of(action));
-    }
-
-    private boolean isServing(String key) {
-        return RegistrySnapshot.of(context.records().snapshot())
-                .state(key)
-                .filter(ServiceRecord::responds)
-                .isPresent();
-    }
-
-    private static Map<String, String> environment(
-            Action action, ServiceDefinition definition, RegistrySnapshot records) {
-        return Map.of(
-                "AWA_ACTION_ID",
-                Long.toString(action.id()),
-                "AWA_SERVICE",
-                definition.name(),
-                "AWA_HOST",
-                definition.info().host(),
-                "AWA_ROLE",
-                records.desiredState(definition.key())
-                        .role()
-                        .orElse(definition.info().role()),
-                "AWA_CLUSTER",
-                definition.info().cluster());
     }
 
     /** Deletes a completed action, publishes an event, and updates the desired state of its target. */

@@ -121,10 +121,18 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         }
     }
 
-    /** Returns the first slave that serves and can be promoted; one in maintenance only if there is no other. One that is down may lack data. */
+    /** Returns the first slave that serves and can be promoted; one that is disconnected or in maintenance only if there is no other. */
     Optional<ServiceStatus> successorAmong(Stream<ServiceStatus> slaves) {
         return slaves.filter(slave -> isServing(slave) && can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
-                .min(Comparator.comparing(this::isInMaintenance).thenComparing(ServiceStatus::name));
+                .min(Comparator.comparing(this::missesWrites)
+                        .thenComparing(this::isInMaintenance)
+                        .thenComparing(ServiceStatus::name));
+    }
+
+    private boolean missesWrites(ServiceStatus service) {
+        return actions.replication(Level.SERVICES.key(service.name()))
+                .filter(found -> found.state().missesWrites())
+                .isPresent();
     }
 
     private boolean isInMaintenance(ServiceStatus service) {

@@ -54,6 +54,7 @@ public final class ActionRecords {
                 .put("retries", action.options().retries())
                 .put("idempotent", action.options().idempotent())
                 .putIfSet("repair", action.options().isRepair())
+                .putIfSet("unchecked", action.options().skipsReplicationCheck())
                 .put("author", action.author())
                 .put("state", progress.state())
                 .put("since", progress.since())
@@ -98,7 +99,8 @@ public final class ActionRecords {
                         fields.findTime("expires"),
                         fields.integer("retries"),
                         fields.flag("idempotent"),
-                        fields.flag("repair", false)),
+                        fields.flag("repair", false),
+                        fields.flag("unchecked", false)),
                 fields.text("author"),
                 new ActionProgress(
                         fields.word("state", ActionState.class),

@@ -8,6 +8,8 @@ import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationRecord;
 import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
@@ -101,7 +103,8 @@ public final class ServiceRecords {
     /** The state of a service, an instance or a check, by its key. */
     public static final RecordType<ServiceRecord> STATES = RecordType.in(
             "",
-            (service, fields) -> fields.put("ip", service.info().host())
+            (service, fields) -> putReplication(fields, service)
+                    .put("ip", service.info().host())
                     .put("kind", service.info().kind())
                     .put("mode", service.info().mode())
                     .put("status", service.info().role())
@@ -120,6 +123,7 @@ public final class ServiceRecords {
                                     : Words.of(service.presence()))
                     .putIfSet("hadNode", service.ties().hasHadNode())
                     .putIfSet("switchable", service.ties().isSwitchable())
+                    .putIfSet("port", service.ties().port())
                     .put("previous", service.previous().map(StateCode::code))
                     .put("problem", service.problem()),
             fields -> new ServiceRecord(
@@ -138,7 +142,8 @@ public final class ServiceRecords {
                     fields.flag("quiet", false),
                     fields.flag("unexpected", false),
                     presence(fields),
-                    new Ties(fields.flag("hadNode", false), fields.flag("switchable", false))));
+                    new Ties(fields.flag("hadNode", false), fields.flag("switchable", false), fields.text("port", "")),
+                    fields.findObject("replication").map(ServiceRecords::replication)));
 
     /** The automatic restarts of a service, by its key. */
     public static final RecordType<RestartRecord> RESTARTS = RecordType.in(
@@ -157,6 +162,25 @@ public final class ServiceRecords {
             .collect(Collectors.toMap(Function.identity(), level -> STATES.below(level.key(""))));
 
     private ServiceRecords() {}
+
+    private static RecordBuilder putReplication(RecordBuilder fields, ServiceRecord service) {
+        service.replication()
+                .ifPresent(record -> fields.putObject(
+                        "replication",
+                        nested -> nested.put("state", record.state())
+                                .put("role", record.role())
+                                .put("lasting", record.isLasting())
+                                .put("checkedFor", record.checkedFor())));
+        return fields;
+    }
+
+    private static ReplicationRecord replication(RecordFields fields) {
+        return new ReplicationRecord(
+                Replication.of(fields.text("state")),
+                fields.text("role"),
+                fields.flag("lasting"),
+                fields.number("checkedFor"));
+    }
 
     /** Returns the type of the records that contain the states of one level, by the names of the resources. */
     static RecordType<ServiceRecord> statesOf(Level level) {

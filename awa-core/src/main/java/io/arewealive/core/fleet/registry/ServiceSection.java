@@ -202,6 +202,7 @@ public final class ServiceSection {
                                 differences(actions.available()),
                                 ReachabilityProblems.of(actions.available(), records, actions.now()),
                                 UnmatchedChecks.of(page, status),
+new ReplicationProblems(page, actions, status).find(),
                                 UnreliableStates.flapping(records, page, status, actions.now()),
                                 UnreliableStates.restarted(records, page, status, actions.now()),
                                 UnreliableStates.stoppedUnexpectedly(records, page, status, actions.now()),

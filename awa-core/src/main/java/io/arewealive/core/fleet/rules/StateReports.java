@@ -57,7 +57,8 @@ final class StateReports {
      */
     Optional<ServiceEvents> next(Observation found, Optional<String> failedDependency, FleetView view, long nanos) {
         String key = definition.key();
-        Optional<ServiceRecord> before = view.records().state(key);
+        Optional<ServiceRecord> before =
+                view.records().state(key).map(record -> record.withReplication(Optional.empty()));
         boolean isSame = before.filter(known -> known.code() == found.code()).isPresent();
         Optional<String> cause = found.isHealthy()
                 ? Optional.empty()
@@ -84,7 +85,10 @@ final class StateReports {
                 flapping,
                 view.now(),
                 isUnexpected,
-                new Ties(hasHadNode(before, view), isSwitchable(before, view)));
+                new Ties(
+                        hasHadNode(before, view),
+                        isSwitchable(before, view),
+                        definition.handling().port()));
         boolean isNew =
                 before.isEmpty() && (definition.level() == Level.CHECKS ? !found.isHealthy() : !view.isStartingUp());
         return ServiceEvents.of(before, current, isNew, cause)

@@ -1,6 +1,5 @@
 package io.arewealive.core.fleet.rules;
 
-import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.core.fleet.registry.AlertSuppression;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Level;
@@ -9,6 +8,7 @@ import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.fleet.service.UnitState;
 import io.arewealive.core.problems.Repetitions;
 import io.arewealive.heartbeat.StateCode;
 import java.time.Duration;
@@ -38,6 +38,7 @@ public final class TargetController {
     private final StartupWait startup;
     private ProbeResults results;
     private StateReports reports;
+    private ReplicationReports replication;
     private boolean isReporter;
     private boolean isRestarter;
     private boolean awaitsEndOfPause;
@@ -51,9 +52,10 @@ public final class TargetController {
         this.mayStop = mayStop;
         this.crossCheck = new FailureCrossCheck(definition);
         this.repairs = new Repairs(definition);
-this.startup = new StartupWait(definition);
+        this.startup = new StartupWait(definition);
         this.results = new ProbeResults(definition.service().retries());
         this.reports = new StateReports(definition, mayStop);
+        this.replication = new ReplicationReports(definition);
     }
 
     public ServiceDefinition definition() {
@@ -66,6 +68,7 @@ this.startup = new StartupWait(definition);
         isReporter = view.isAssignedHere(definition.key());
         isRestarter = definition.handling().restarts() && new RepairRules(view).isAtHome(definition);
         if (wasReporter && !isReporter) {
+            replication = new ReplicationReports(definition);
             reports = new StateReports(definition, mayStop);
         }
         results.confirmed().ifPresent(found -> crossCheck.takeBackIfReached(found, view));
@@ -93,6 +96,7 @@ this.startup = new StartupWait(definition);
         Optional<StateCode> before = confirmedCode();
         results.add(found);
         startup.observed(found, nanos);
+        replication.observed(found, nanos);
         lastProbeNanos = OptionalLong.of(nanos);
         if (found.isHealthy()) {
             failingSinceNanos = OptionalLong.empty();
@@ -111,13 +115,15 @@ this.startup = new StartupWait(definition);
         if (repairs.isSettling()) {
             return SETTLING_INTERVAL;
         }
-        return results.isInDoubt() || repairs.isConfirming()
+        return results.isInDoubt() || repairs.isConfirming() || replication.isRequested()
                 ? CONFIRMATION_INTERVAL
                 : definition.service().interval();
     }
 
     /** Reports the answer to {@link Decision.AskSystemd}. */
-    public void unitsObserved(UnitState state, long nanos) { startup.answered(state, nanos); }
+    public void unitsObserved(UnitState state, long nanos) {
+        startup.answered(state, nanos);
+    }
 
     /** Reports the end of {@link Decision.RunAction}. Returns whether to probe the target now. */
     public boolean actionEnded(Observation cause, CheckRepair.Result result, long nanos) {
@@ -155,24 +161,34 @@ this.startup = new StartupWait(definition);
                 .filter(TargetController::hasFailed)
                 .map(any -> AlertSuppression.failedDependency(definition.info().cluster()));
         boolean wasBlocked = isRepairBlocked();
-awaitsEndOfPause = awaitsEndOfPause && isPausing(view);
-if (repairs.hasEvidence()) { decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add); }
-if (wasBlocked && !isRepairBlocked()) {
-decisions.add(new Decision.ProbeSoon(this)); // the next regular probe may be an hour away
-}
+        awaitsEndOfPause = awaitsEndOfPause && isPausing(view);
+        if (repairs.hasEvidence()) {
+            decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add);
+        }
+        if (wasBlocked && !isRepairBlocked()) {
+            decisions.add(new Decision.ProbeSoon(this)); // the next regular probe may be an hour away
+        }
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
             confirmed
                     .filter(found -> !crossCheck.isHandedOver(found, view))
-                    .flatMap(found -> reports.next(repairs.describe(found, view.now()), failedDependency, view, nanos))
+                    .flatMap(found -> replication.addTo(
+                            reports.next(repairs.describe(found, view.now()), failedDependency, view, nanos),
+                            view,
+                            nanos))
                     .ifPresent(change -> decisions.add(new Decision.Store(change)));
         }
         return decisions;
     }
 
-    private boolean isRepairBlocked() { return repairs.isForbidden() || awaitsEndOfPause; }
+    private boolean isRepairBlocked() {
+        return repairs.isForbidden() || awaitsEndOfPause;
+    }
 
     private boolean isPausing(FleetView view) {
-        return view.records().restarts(definition.key()).filter(each -> each.isPausing(view.now())).isPresent();
+        return view.records()
+                .restarts(definition.key())
+                .filter(each -> each.isPausing(view.now()))
+                .isPresent();
     }
 
     /** Reacts to what operators and other nodes have done. */
@@ -191,6 +207,9 @@ decisions.add(new Decision.ProbeSoon(this)); // the next regular probe may be an
                 && view.available().stream().anyMatch(other -> other.cannotReach(key))) {
             results.expectChange(); // the retries were made by another node
             decisions.add(new Decision.ProbeSoon(this));
+        }
+        if (isReporter && replication.takeRequest(view)) {
+            decisions.add(new Decision.ProbeAgain());
         }
         // A requested stop must not excuse the crash of a service that was then started by hand, or by a reboot.
         if (isReporter && view.records().hasRespondedSinceStop(key)) {
@@ -220,8 +239,8 @@ decisions.add(new Decision.ProbeSoon(this)); // the next regular probe may be an
         FleetView view = rules.view();
         Optional<String> ofService = rules.ofService(definition.key());
         Optional<String> ofNode = rules.ofThisNode(definition);
-boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && startup.beginsQuery(nanos);
-Optional<String> local = ofNode.or(() -> startup.reason(failingSinceNanos.orElse(nanos), nanos));
+        boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && startup.beginsQuery(nanos);
+        Optional<String> local = ofNode.or(() -> startup.reason(failingSinceNanos.orElse(nanos), nanos));
         // An action is shown anyway, and a node on the host of the service may well restart it.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
@@ -230,15 +249,18 @@ Optional<String> local = ofNode.or(() -> startup.reason(failingSinceNanos.orElse
                 .or(() -> local.filter(any -> isOnlyNode))
                 .filter(any -> view.actions().runningOn(definition.key()).isEmpty());
         repairs.setForbidden(ofService.isPresent() || local.isPresent(), note.map(why -> "not restarted: " + why));
-        if (asksSystemd) { return Optional.of(new Decision.AskSystemd()); }
-return repairs.confirmedFailure() .filter(any -> canWrite && startup.isUpToDate() && rules.isAgreed(definition, isReporter))
+        if (asksSystemd) {
+            return Optional.of(new Decision.AskSystemd());
+        }
+        return repairs.confirmedFailure()
+                .filter(any -> canWrite && startup.isUpToDate() && rules.isAgreed(definition, isReporter))
                 .flatMap(cause -> restart(cause, view));
     }
 
     private Optional<Decision> restart(Observation cause, FleetView view) {
         Optional<RestartRecord> former = view.records().restarts(definition.key());
         if (isPausing(view)) {
-awaitsEndOfPause = true;
+            awaitsEndOfPause = true;
             repairs.postpone();
             return Optional.empty();
         }

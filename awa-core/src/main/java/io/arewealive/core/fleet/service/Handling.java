@@ -1,10 +1,10 @@
 package io.arewealive.core.fleet.service;
 
-import java.util.function.Supplier;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Where a node may act on a target, and how it repairs it.
@@ -15,13 +15,16 @@ import java.util.TreeSet;
  * @param action the action of a check
  * @param repairedService the name of the service that a check repairs
  * @param units asks systemd, if the commands of the service name units; the call blocks
+ * @param port the port that commands get to know; empty if it is unknown
  */
 public record Handling(
         Set<String> local,
         boolean restarts,
         Optional<String> packageName,
         Optional<CheckRepair> action,
-Optional<String> repairedService, Optional<Supplier<UnitState>> units) {
+        Optional<String> repairedService,
+        Optional<Supplier<UnitState>> units,
+        String port) {
 
     public static final String PROBE = "probe";
     public static final Handling NONE = ofService(Set.of(), false, Optional.empty());
@@ -31,14 +34,18 @@ Optional<String> repairedService, Optional<Supplier<UnitState>> units) {
     }
 
     public static Handling ofService(Set<String> local, boolean restarts, Optional<String> packageName) {
-        return new Handling(local, restarts, packageName, Optional.empty(), Optional.empty(), Optional.empty());
+        return new Handling(local, restarts, packageName, Optional.empty(), Optional.empty(), Optional.empty(), "");
     }
 
     public static Handling ofCheck(Optional<CheckRepair> action, Optional<String> repairedService) {
-        return new Handling(Set.of(), false, Optional.empty(), action, repairedService, Optional.empty());
+        return new Handling(Set.of(), false, Optional.empty(), action, repairedService, Optional.empty(), "");
     }
 
-public Handling withUnits(Supplier<UnitState> query) { return new Handling(local, restarts, packageName, action, repairedService, Optional.of(query)); }
+    public Handling withUnits(Supplier<UnitState> query) {
+        return new Handling(local, restarts, packageName, action, repairedService, Optional.of(query), port);
+    }
 
-
+    public Handling withPort(String other) {
+        return new Handling(local, restarts, packageName, action, repairedService, units, other);
+    }
 }

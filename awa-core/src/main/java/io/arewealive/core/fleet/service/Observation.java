@@ -12,8 +12,14 @@ import java.util.regex.Pattern;
  * @param detail a description for people
  * @param presence whether the target is there
  * @param evidence which repair the result would justify
+ * @param replication empty if the probe has not asked for it
  */
-public record Observation(StateCode code, Optional<String> detail, Presence presence, Evidence evidence) {
+public record Observation(
+        StateCode code,
+        Optional<String> detail,
+        Presence presence,
+        Evidence evidence,
+        Optional<Replication> replication) {
 
     public static final Observation HEALTHY =
             new Observation(StateCode.RUNNING, Optional.empty(), Presence.SERVING, Evidence.NONE);
@@ -47,6 +53,10 @@ public record Observation(StateCode code, Optional<String> detail, Presence pres
         ACTION,
         /** Also a restart. */
         RESTART
+    }
+
+    private Observation(StateCode code, Optional<String> detail, Presence presence, Evidence evidence) {
+        this(code, detail, presence, evidence, Optional.empty());
     }
 
     public static Observation of(StateCode code, String detail, Presence presence, Evidence evidence) {
@@ -102,11 +112,15 @@ public record Observation(StateCode code, Optional<String> detail, Presence pres
     }
 
     public Observation with(Presence other) {
-        return new Observation(code, detail, other, evidence);
+        return new Observation(code, detail, other, evidence, replication);
     }
 
     public Observation with(StateCode other, Optional<String> text) {
-        return new Observation(other, text, presence, evidence);
+        return new Observation(other, text, presence, evidence, replication);
+    }
+
+    public Observation with(Replication state) {
+        return new Observation(code, detail, presence, evidence, Optional.of(state));
     }
 
     public Finding finding() {

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param hasStoppedUnexpectedly whether a machine has stopped without a known cause, and has not run since
  * @param presence whether it is there
  * @param ties what outlasts its nodes
+ * @param replication empty if its probe does not report it
  */
 public record ServiceRecord(
         ServiceInfo info,
@@ -32,7 +33,52 @@ public record ServiceRecord(
         boolean suppressed,
         boolean hasStoppedUnexpectedly,
         Presence presence,
-        Ties ties) {
+        Ties ties,
+        Optional<ReplicationRecord> replication) {
+
+    /** Creates a record without a replication state. */
+    public ServiceRecord(
+            ServiceInfo info,
+            StateCode code,
+            Instant since,
+            Optional<StateCode> previous,
+            Optional<String> problem,
+            boolean flapping,
+            Instant monitoredSince,
+            boolean suppressed,
+            boolean hasStoppedUnexpectedly,
+            Presence presence,
+            Ties ties) {
+        this(
+                info,
+                code,
+                since,
+                previous,
+                problem,
+                flapping,
+                monitoredSince,
+                suppressed,
+                hasStoppedUnexpectedly,
+                presence,
+                ties,
+                Optional.empty());
+    }
+
+    public ServiceRecord withReplication(Optional<ReplicationRecord> other) {
+        return new ServiceRecord(
+                info,
+                code,
+                since,
+                previous,
+                problem,
+                flapping,
+                monitoredSince,
+                suppressed,
+                hasStoppedUnexpectedly,
+                presence,
+                ties,
+                other);
+    }
 
     /** Returns a copy with another role. */
     public ServiceRecord withRole(String role) {
@@ -48,7 +94,8 @@ public record ServiceRecord(
                 suppressed,
                 hasStoppedUnexpectedly,
                 presence,
-                ties);
+                ties,
+                replication);
     }
 
     /** Returns whether a machine with this record has stopped unexpectedly if it is in this state now. It may pass through others on its way down. */

@@ -90,9 +90,9 @@ public final class ServiceKeys {
     static final KeySpec<String> USER = KeySpec.of(
             SERVICES + "NAME.user",
             ValueTypes.word("a user name"),
-            "User name for a jdbc probe, or for the basic authentication of an http probe.");
+            "User name for a jdbc or redis probe, or for the basic authentication of an http probe.");
     static final KeySpec<String> PASSWORD = KeySpec.of(
-                    SERVICES + "NAME.password", ValueTypes.text("a password"), "Password of NAME.user.")
+                    SERVICES + "NAME.password", ValueTypes.text("a password"), "Password of NAME.user, or of a Redis server.")
             .asSecret();
     static final KeySpec<String> QUERY = KeySpec.of(
                     SERVICES + "NAME.query", ValueTypes.text("an SQL statement"), "Query that a jdbc probe executes.")
@@ -151,6 +151,9 @@ public final class ServiceKeys {
             ValueTypes.name(),
             "Package that runs the service, and alone starts and stops it.");
 
+    static final KeySpec<String> REPLICATION = KeySpec.of(SERVICES + "NAME.replication", ValueTypes.text("a shell command"),
+ "Command that prints the replication state of the service: primary, replicating, disconnected or unknown. A redis probe needs none.");
+
     /** The values of {@link #REPAIR}. */
     public enum Repair {
         NONE,
@@ -187,7 +190,7 @@ public final class ServiceKeys {
 
     /** Settings that are valid for one node only: secrets, commands that the node runs, and paths of its files. */
     public static final List<KeySpec<?>> NODE_LOCAL = Stream.concat(
-                    Stream.of(PASSWORD, PROCESS, COMMAND, TRUST, ACTION_TIMEOUT, REPAIR, COMMANDS), ACTIONS.stream())
+                    Stream.of(PASSWORD, PROCESS, COMMAND, TRUST, ACTION_TIMEOUT, REPAIR, COMMANDS, REPLICATION), ACTIONS.stream())
             .toList();
 
     /** Settings that apply to a service whatever its probe is. */
@@ -206,7 +209,7 @@ public final class ServiceKeys {
                             ACTION_TIMEOUT,
                             REPAIR,
                             COMMANDS,
-                            PACKAGE),
+                            PACKAGE, REPLICATION),
                     ACTIONS.stream())
             .toList();
 
@@ -263,7 +266,7 @@ public final class ServiceKeys {
                                 ADDRESS,
                                 REPAIR,
                                 COMMANDS,
-                                PACKAGE))
+                                PACKAGE, REPLICATION))
                 .toList();
     }
 }

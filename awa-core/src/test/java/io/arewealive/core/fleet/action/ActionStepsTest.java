@@ -38,7 +38,7 @@ class ActionStepsTest {
                 Map.of("start", unused, "stop", unused, "demote", unused),
                 Duration.ofMinutes(5));
         Deque<String> results = new ArrayDeque<>(List.of(presences.split(" ", -1)));
-        Step step = first.apply(new ActionSteps(target, key -> false, isDemoted));
+        Step step = first.apply(new ActionSteps(target, isDemoted));
         while (!(step instanceof Step.End end)) {
             if (step instanceof Step.Observe observe) {
                 Presence presence = Presence.valueOf(results.size() > 1 ? results.remove() : results.element());
@@ -79,7 +79,7 @@ class ActionStepsTest {
     void actionEndsAsItsProbesProve(ActionType type, boolean stopFails, String presences, String expected) {
         var order = new ActionOrder(Level.SERVICES, type, "web");
 
-        assertEquals(expected, execute(steps -> steps.of(order, 0), stopFails, presences));
+        assertEquals(expected, execute(steps -> steps.of(order), stopFails, presences));
     }
 
     @Test
@@ -87,7 +87,7 @@ class ActionStepsTest {
         var order = new ActionOrder(Level.SERVICES, ActionType.START, "web");
         isDemoted = true;
 
-        assertEquals("start at 0; demote at 0; done", execute(steps -> steps.of(order, 0), false, "REFUSED SERVING"));
+        assertEquals("start at 0; demote at 0; done", execute(steps -> steps.of(order), false, "REFUSED SERVING"));
     }
 
     @Test
@@ -95,7 +95,7 @@ class ActionStepsTest {
         var order = new ActionOrder(Level.SERVICES, ActionType.START, "web");
         isDemoted = true;
 
-        assertEquals("demote at 0; done", execute(steps -> steps.ofRetry(order, 0), false, "SERVING"));
+        assertEquals("demote at 0; done", execute(steps -> steps.ofRetry(order), false, "SERVING"));
     }
 
     @Test
@@ -103,18 +103,11 @@ class ActionStepsTest {
         var order = new ActionOrder(Level.SERVICES, ActionType.START, "web");
         isDemoted = true;
 
-        assertEquals("done", execute(steps -> steps.of(order, 0), false, "SERVING"));
+        assertEquals("done", execute(steps -> steps.of(order), false, "SERVING"));
     }
 
     @Test
     void repairLeavesAServiceAloneThatHasRecovered() {
         assertEquals("failed", execute(ActionSteps::ofRepair, false, "SERVING"));
-    }
-
-    @Test
-    void masterKeepsItsRoleIfItsSuccessorDoesNotRun() {
-        var order = new ActionOrder(Level.SERVICES, ActionType.DEMOTE, "web", Optional.of("other"));
-
-        assertEquals("failed", execute(steps -> steps.of(order, 0), false, "SERVING"));
     }
 }

@@ -1,5 +1,8 @@
 package io.arewealive.standalone.command.monitoring;
 
+import io.arewealive.core.fleet.action.ActionEvents;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.StateCode;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Parameters;
 final class ActionRequestCommand extends ServerCommand {
 
     private static final long POLL_MILLIS = 200;
+    private static final int MAX_EVENTS = 1_000;
     private static final int NOT_FINISHED = 124;
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
@@ -75,6 +79,15 @@ final class ActionRequestCommand extends ServerCommand {
             description = "The action can safely run twice: repeat it if the node that runs it is lost.")
     private boolean idempotent;
 
+    private final SwitchOptions switchOptions = new SwitchOptions();
+
+    /** The options of the actions that change the primary. */
+    private static final class SwitchOptions {
+
+        @Option(names = "--skip-replication-check", description = "Switch even if the new primary is not replicating. This can lose data.")
+        private boolean skipsReplicationCheck;
+    }
+
     private ActionRequestCommand(Shell shell, String level, String action) {
         super(shell);
         this.level = level;
@@ -83,10 +96,14 @@ final class ActionRequestCommand extends ServerCommand {
 
     /** Creates the command for an action. */
     static CommandLine line(Shell shell, String level, String action, String description) {
-        var line = new CommandLine(new ActionRequestCommand(shell, level, action));
+        var command = new ActionRequestCommand(shell, level, action);
+var line = new CommandLine(command);
+if (command.changesPrimary()) { line.addMixin("switch", command.switchOptions); }
         line.getCommandSpec().name(action).usageMessage().description(description);
         return line;
     }
+
+    private boolean changesPrimary() { return action.equals("switch") || action.equals("rolling_restart"); }
 
     @Override
     protected int execute(Server server) throws InterruptedException {
@@ -97,6 +114,8 @@ final class ActionRequestCommand extends ServerCommand {
                 .add("retries", retries)
                 .add("idempotent", idempotent);
         Optional.ofNullable(expires).ifPresent(time -> command.add("expires", time));
+if (switchOptions.skipsReplicationCheck) { command.add("skip_replication_check", true); }
+long lastEvent = changesPrimary() ? server.events().last(EventStream.CLUSTER) : 0;
         var answer = HeartbeatAnswer.of(
                 server, Json.createObjectBuilder().add("level", level).add("command", command));
         if (!answer.isDone()) {
@@ -106,6 +125,7 @@ final class ActionRequestCommand extends ServerCommand {
         Duration timeout = wait == null ? (isDelayed ? Duration.ZERO : DEFAULT_WAIT) : wait;
         boolean waits = !timeout.isZero();
         int exit = waits ? follow(server, answer.ids(), timeout) : Exit.DONE;
+if (changesPrimary()) { showCaveats(server, answer.ids(), lastEvent); }
         if (printing().json()) {
             answer.show(shell(), printing());
         } else if (answer.ids().isEmpty() || !waits) {
@@ -113,6 +133,16 @@ final class ActionRequestCommand extends ServerCommand {
                     + (answer.ids().isEmpty() ? "" : "; follow its progress with: awa" + " action list"));
         }
         return exit;
+    }
+
+    private void showCaveats(Server server, Set<Long> ids, long lastEvent) {
+        Set<String> own = ids.stream().map(String::valueOf).collect(Collectors.toSet());
+        for (Event event : server.events().since(EventStream.CLUSTER, lastEvent, MAX_EVENTS)) {
+            String caveat = event.details().get(ActionEvents.CAVEAT);
+            if (caveat != null && own.contains(event.details().get("id"))) {
+                shell().say("warning: " + caveat);
+            }
+        }
     }
 
     /** Waits until the actions are finished, and returns the exit code. Finished actions are no longer in the status. */

@@ -1,0 +1,72 @@
+package io.arewealive.core.fleet.probe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.settings.ServiceSettings;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+
+/** Reads the replication state of a Redis server with {@code INFO replication}. It is unknown if the server refuses that. */
+public final class RedisReplication implements ReplicationProbe.Source {
+
+    private static final int MAX_BYTES = 64 << 10;
+
+    private final String host;
+    private final int port;
+    private final byte[] request;
+
+    public RedisReplication(ServiceSettings settings) {
+        this.host = settings.find("host").orElse("127.0.0.1");
+        this.port = Integer.parseInt(settings.port());
+        String login = settings.find("password")
+                .map(password -> settings.find("user")
+                        .map(user -> encode("AUTH", user, password))
+                        .orElseGet(() -> encode("AUTH", password)))
+                .orElse("");
+        // After QUIT the server closes the connection, which marks the end of its responses.
+        this.request = (login + encode("INFO", "replication") + encode("QUIT")).getBytes(UTF_8);
+    }
+
+    private static String encode(String... words) {
+        var command = new StringBuilder("*" + words.length + "\r\n");
+        for (String word : words) {
+            command.append('$')
+                    .append(word.getBytes(UTF_8).length)
+                    .append("\r\n")
+                    .append(word)
+                    .append("\r\n");
+        }
+        return command.toString();
+    }
+
+    @Override
+    public Replication read(Duration timeout) throws IOException {
+        int millis = Math.toIntExact(timeout.toMillis());
+        for (InetAddress address : InetAddress.getAllByName(host)) {
+            try (var socket = new Socket()) {
+                socket.connect(new InetSocketAddress(address, port), millis);
+                socket.setSoTimeout(millis);
+                socket.getOutputStream().write(request);
+                return parse(new String(socket.getInputStream().readNBytes(MAX_BYTES), UTF_8)
+                        .lines()
+                        .toList());
+            } catch (ConnectException e) {
+                // like a client, try the next address
+            }
+        }
+        return Replication.UNKNOWN;
+    }
+
+    private static Replication parse(List<String> info) {
+        if (info.contains("role:slave")) { // the link is up only after the initial sync
+            return info.contains("master_link_status:up") ? Replication.REPLICATING : Replication.DISCONNECTED;
+        }
+        return info.contains("role:master") ? Replication.PRIMARY : Replication.UNKNOWN;
+    }
+}

@@ -1,0 +1,123 @@
+package io.arewealive.core.fleet.rules;
+
+import io.arewealive.core.fleet.action.Action;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.registry.ReplicationProblems;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationRecord;
+import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.ServiceEvents;
+import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.heartbeat.ActionStatus.ActionState;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what the node that monitors a service stores about its replication. Not thread-safe. */
+final class ReplicationReports {
+
+    /** Longer than a replica usually needs to reconnect after a restart or a switch. */
+    private static final long LASTING_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private final ServiceDefinition definition;
+
+    /** The result of the latest probe that found the service running. */
+    private Optional<Observation> latest = Optional.empty();
+
+    private long probeNanos;
+    private long requestedFor;
+    private long checkedFor;
+    private @Nullable ReplicationRecord current;
+    private long unexplainedSinceNanos;
+
+    ReplicationReports(ServiceDefinition definition) {
+        this.definition = definition;
+    }
+
+    void observed(Observation found, long nanos) {
+        checkedFor = found.serves() ? requestedFor : 0;
+        if (found.serves()) {
+            latest = Optional.of(found);
+            probeNanos = nanos;
+        }
+    }
+
+    /** Returns whether a switch to this service has just begun. The caller must then discard a running probe, and start a new one. */
+    boolean takeRequest(FleetView view) {
+        long before = requestedFor;
+        requestedFor = 0;
+        if (current != null) {
+            view.records().actions().values().stream()
+                    .filter(stored ->
+                            stored.record().filter(this::isSwitchToThis).isPresent())
+                    .findFirst()
+                    .ifPresent(stored -> requestedFor = stored.revision());
+        }
+        return requestedFor != 0 && requestedFor != before;
+    }
+
+    private boolean isSwitchToThis(Action action) {
+        return action.is(ActionState.RUNNING)
+                && action.order().type() == ActionType.DEMOTE
+                && action.order().counterpart().equals(Optional.of(definition.name()));
+    }
+
+    /** Returns whether a switch is waiting for the results of the probes. */
+    boolean isRequested() {
+        return requestedFor != 0;
+    }
+
+    /** Adds the replication state to a change of the record, or returns a change of its own if only that state differs. */
+    Optional<ServiceEvents> addTo(Optional<ServiceEvents> change, FleetView view, long nanos) {
+        String key = definition.key();
+        Optional<ServiceRecord> stored = view.records().state(key);
+        ServiceRecord record =
+                change.map(ServiceEvents::record).or(() -> stored).orElse(null);
+        if (record == null) {
+            return change;
+        }
+        Optional<ReplicationRecord> before = stored.flatMap(ServiceRecord::replication);
+        Optional<ReplicationRecord> now = stateOf(record, before).map(state -> describe(state, before, view, nanos));
+        current = now.orElse(null);
+        // Around a stop, rewriting a record that still says "running" would look like a new start.
+        if (change.isEmpty()
+                && (now.equals(before)
+                        || view.records().desiredState(key).stopped()
+                        || view.actions().runningOn(key).isPresent())) {
+            return change;
+        }
+        return Optional.of(new ServiceEvents(record.withReplication(now), change.flatMap(ServiceEvents::notice)));
+    }
+
+    private Optional<Replication> stateOf(ServiceRecord record, Optional<ReplicationRecord> before) {
+        return record.responds() && latest.isPresent()
+                ? latest.get().replication()
+                : before.map(any -> Replication.UNKNOWN);
+    }
+
+    private ReplicationRecord describe(
+            Replication state, Optional<ReplicationRecord> before, FleetView view, long nanos) {
+        String role = view.records()
+                .desiredState(definition.key())
+                .role()
+                .orElse(definition.info().role());
+        boolean isProbed = latest.flatMap(Observation::replication).equals(Optional.of(state));
+        var fresh = new ReplicationRecord(state, role, false, isProbed ? checkedFor : 0);
+        boolean isUnexplained = fresh.isAbnormal()
+                && new ReplicationProblems(view.records(), view.actions(), view.status())
+                        .findCause(definition.key(), fresh)
+                        .isEmpty();
+        if (!isUnexplained || current == null || !isSameState(current, fresh)) {
+            unexplainedSinceNanos = nanos;
+        }
+        boolean wasLasting = before.filter(known -> known.isLasting() && isSameState(known, fresh))
+                .isPresent();
+        boolean isLasting = isUnexplained && (wasLasting || probeNanos - unexplainedSinceNanos >= LASTING_NANOS);
+        return new ReplicationRecord(state, role, isLasting, fresh.checkedFor());
+    }
+
+    private static boolean isSameState(ReplicationRecord one, ReplicationRecord other) {
+        return one.state() == other.state() && one.role().equals(other.role());
+    }
+}

@@ -1,0 +1,35 @@
+package io.arewealive.core.fleet.service;
+
+import java.util.stream.Stream;
+
+/** The replication state that a service reports about itself. */
+public enum Replication {
+    PRIMARY,
+    /** A replica that has finished its initial sync, and is connected to its primary. */
+    REPLICATING,
+    /** A replica that is not connected to its primary, or is still in its initial sync. */
+    DISCONNECTED,
+    UNKNOWN;
+
+    /** Parses a state, ignoring case. Any other word is {@link #UNKNOWN}. */
+    public static Replication of(String word) {
+        return Stream.of(values())
+                .filter(state -> state.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    public boolean isReplica() {
+        return this == REPLICATING || this == DISCONNECTED;
+    }
+
+    /** Returns whether a service in this state is known not to have this role. Only master and slave have a defined meaning. */
+    public boolean contradicts(String role) {
+        return isReplica() ? role.equals(ServiceInfo.MASTER) : this == PRIMARY && role.equals(ServiceInfo.SLAVE);
+    }
+
+    /** Returns whether a service in this state is known not to receive the writes of the primary. */
+    public boolean missesWrites() {
+        return this == PRIMARY || this == DISCONNECTED;
+    }
+}

@@ -1,0 +1,218 @@
+package io.arewealive.core.scenario;
+
+import static io.arewealive.core.scenario.Daemon.DOWN;
+import static io.arewealive.core.scenario.Daemon.UP;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.arewealive.core.fleet.action.ActionEvents;
+import io.arewealive.core.fleet.action.ActionOptions;
+import io.arewealive.core.fleet.action.ActionType;
+import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Replication;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Services that report their replication state. Each is known only to the node on its host. */
+@Tag("H17")
+class ReplicationTest {
+
+    private static final Observation PRIMARY = UP.with(Replication.PRIMARY);
+    private static final Observation REPLICATING = UP.with(Replication.REPLICATING);
+    private static final Observation DISCONNECTED = UP.with(Replication.DISCONNECTED);
+    private static final String SWITCH = "n1 demote a, n2 promote b";
+
+    private final Scenario cluster = new Scenario();
+    private final Operator operator = new Operator(cluster);
+    private final Daemon a = new Daemon(cluster, "a", cluster.n1.host).withRole("master", "shop");
+    private final Daemon b = new Daemon(cluster, "b", cluster.n2.host).withRole("slave", "shop");
+
+    private void monitor() {
+        a.state = PRIMARY;
+        b.state = REPLICATING;
+        a.port = "7001";
+        b.port = "7002";
+        a.on(cluster.n1);
+        b.on(cluster.n2);
+        cluster.run(15);
+    }
+
+    private List<String> caveats() {
+        return cluster.events.stream()
+                .flatMap(event -> Stream.ofNullable(event.details().get(ActionEvents.CAVEAT)))
+                .toList();
+    }
+
+    private List<String> problems() {
+        return cluster.status().problems().stream()
+                .map(each -> each.severity().word() + " " + each.code().word())
+                .toList();
+    }
+
+    @Test
+    void rollingRestartWaitsForTheSyncAndRaisesNoAlert() {
+        monitor();
+        b.started = DISCONNECTED;
+        a.started = REPLICATING;
+        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        cluster.run(20);
+        assertEquals("n2 stop b, n2 start b", cluster.takeCommands());
+
+        b.state = REPLICATING;
+        cluster.await(0, 4, () -> cluster.commands.contains("n2 promote b"));
+        b.state = PRIMARY;
+        cluster.run(90);
+
+        assertEquals(List.of(), caveats());
+        assertEquals(List.of(), problems());
+        assertFalse(cluster.inbox.hasMessages());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISCONNECTED", "PRIMARY"})
+    void outdatedStateDoesNotPermitASwitch(Replication real) {
+        b.every(3_600);
+        monitor();
+        b.state = UP.with(real);
+
+        operator.switchTo("b");
+        cluster.run(45);
+
+        assertEquals("", cluster.takeCommands());
+        assertEquals("1 demote a failed, 2 promote b waiting", operator.queue());
+        b.state = REPLICATING;
+        operator.actions().retry(1);
+        cluster.run(5);
+        assertEquals(SWITCH, cluster.takeCommands());
+    }
+
+    @Test
+    void masterKeepsItsRoleIfItsSuccessorDoesNotRun() {
+        monitor();
+        b.state = DOWN;
+
+        operator.switchTo("b");
+        cluster.run(45);
+
+        assertEquals("1 demote a failed, 2 promote b waiting", operator.queue());
+        assertEquals("", cluster.takeCommands());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "unknown, the replication state of b is unknown",
+        "earlier version, the replication state of b is unknown",
+        "dead, a was not running as a primary",
+        "demoted, a was not running as a primary",
+        "override, the check was skipped on request"
+    })
+    void switchWithoutACheckSaysSo(String situation, String reason) {
+        monitor();
+        b.state = DISCONNECTED;
+        switch (situation) {
+            case "unknown" -> b.state = UP.with(Replication.UNKNOWN);
+            case "earlier version" -> cluster.n2.set(Map.of("protocol", 19L));
+            case "dead" -> a.state = DOWN;
+            case "demoted" -> a.state = DISCONNECTED;
+            default -> {}
+        }
+
+        operator.services()
+                .switchMaster(
+                        operator.select("b"),
+                        new ActionOptions(Optional.empty(), 0, false, false, situation.equals("override")));
+        cluster.run(20);
+
+        assertEquals(SWITCH, cluster.takeCommands());
+        assertEquals(List.of("replication was not checked: " + reason), caveats());
+    }
+
+    @Test
+    void switchPrefersAReplicaThatIsConnected() {
+        new Daemon(cluster, "0", cluster.n3.host).withRole("slave", "shop").on(cluster.n3).state = DISCONNECTED;
+        monitor();
+
+        operator.switchTo("shop");
+
+        assertEquals(SWITCH, cluster.takeCommands());
+    }
+
+    @Test
+    void commandsLearnTheOtherService() {
+        monitor();
+
+        operator.switchTo("b");
+        assertEquals("b n2.test 7002", otherServiceOf(a));
+        assertEquals("a n1.test 7001", otherServiceOf(b));
+        assertEquals("n1.test:7001", b.environment.get("AWA_GROUP_ADDRESSES"));
+
+        operator.act(ActionType.RESTART, "a");
+        assertEquals("b n2.test 7002", otherServiceOf(a));
+    }
+
+    private static String otherServiceOf(Daemon daemon) {
+        return Stream.of("SERVICE", "HOST", "PORT")
+                .map(part -> daemon.environment.get("AWA_OTHER_" + part))
+                .collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRIMARY, role-mismatch", "DISCONNECTED, replica-disconnected"})
+    void lastingProblemIsOneAlertAndNoAction(Replication real, String code) {
+        monitor();
+        b.state = UP.with(real);
+
+        cluster.await(35, 60, cluster.inbox::hasMessages);
+        assertEquals("warning " + code + " service b", cluster.inbox.take());
+
+        b.state = REPLICATING;
+        cluster.run(90);
+        assertEquals("ended service b", cluster.inbox.take());
+        assertEquals("", cluster.takeCommands());
+    }
+
+    @Test
+    void rolesThatAnotherProgramChangesAreOnlyInformation() {
+        a.commands.clear();
+        b.commands.clear();
+        monitor();
+        a.state = REPLICATING;
+        b.state = PRIMARY;
+
+        cluster.run(90);
+
+        assertEquals(List.of("info role-mismatch", "info role-mismatch"), problems());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"down", "maintenance", "host lost"})
+    void outageOfThePrimaryMutesItsReplicaUntilItCouldReconnect(String outage) {
+        monitor();
+        b.state = DISCONNECTED;
+        switch (outage) {
+            case "down" -> a.state = DOWN;
+            case "maintenance" -> operator.maintain(a, 90);
+            default -> cluster.n1.kill();
+        }
+        cluster.run(90);
+        assertTrue(problems().contains("info replica-disconnected"), problems()::toString);
+
+        a.state = PRIMARY;
+        cluster.n1.start();
+        cluster.run(15);
+        b.state = REPLICATING;
+        cluster.run(60);
+
+        assertFalse(cluster.inbox.take().contains("service b"));
+    }
+}
