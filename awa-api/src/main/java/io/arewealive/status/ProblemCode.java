@@ -218,7 +218,9 @@ public enum ProblemCode {
     /** A service runs as a primary although AWA expects a replica, or the reverse. */
     ROLE_MISMATCH,
     /** A replica is disconnected from its primary, or has not finished its initial sync. */
-    REPLICA_DISCONNECTED;
+    REPLICA_DISCONNECTED,
+    /** No node can run the local commands of a service, because its host matches no node. */
+    SERVICE_HOST_UNMATCHED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -90,8 +90,10 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, Topic.NONE);
             case TOO_FEW_INSTANCES, NODE_BEHIND, CLOCK_OFFSET, DETECTION_SLOWED, SERVICES_UNREACHABLE ->
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NODE, Topic.NONE);
-            case ROLE_MISMATCH, REPLICA_DISCONNECTED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.NONE);
-            case SERVICE_SETTINGS_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, Topic.NONE);
+            case ROLE_MISMATCH, REPLICA_DISCONNECTED ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.NONE);
+            case SERVICE_SETTINGS_DIFFER, SERVICE_HOST_UNMATCHED ->
+                new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, Topic.NONE);
             case HEAP_TOO_SMALL, INSECURE -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
             case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, Topic.NONE);
             case HOOK_NOT_RUNNING, LOCK_ORPHANED, CHECK_UNMATCHED ->

@@ -422,4 +422,18 @@ class RestartsTest {
         cluster.n2.start();
         cluster.await(ACTION_TIMEOUT, 2 * ACTION_TIMEOUT, web::isUp);
     }
+
+    @Test
+    void commandThatNoNodeMayRunIsAProblemBeforeItIsNeeded() {
+        new Daemon(cluster, "unmatched", "alias.test").withLocalCommands().on(cluster.n1, cluster.n2);
+        new Daemon(cluster, "on-one-node", "alias.test").withLocalCommands().on(cluster.n1);
+        new Daemon(cluster, "anywhere", "alias.test").on(cluster.n1, cluster.n2);
+        monitorEverywhere();
+
+        assertEquals(
+                List.of("service-host-unmatched service unmatched"),
+                cluster.status().problems().stream()
+                        .map(each -> each.code().word() + " " + each.subject())
+                        .toList());
+    }
 }

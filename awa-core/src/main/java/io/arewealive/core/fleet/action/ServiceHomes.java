@@ -1,6 +1,7 @@
 package io.arewealive.core.fleet.action;
 
 import io.arewealive.core.consensus.liveness.RendezvousHash;
+import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
@@ -23,6 +24,27 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
     /** Returns whether a node may run an action, as far as the host is concerned. */
     boolean mayRun(Prober prober, ActionOrder order) {
         return !prober.isLocal(order.type().word(), order.key()) || isHome(prober.node(), order);
+    }
+
+    /** Returns an action that every node would refuse, because the host of the service matches no node and never has. */
+    public Optional<ActionType> findRefusedEverywhere(String key) {
+        ServiceRecord record = states.get(key);
+        if (record == null
+                || record.ties().hasHadNode()
+                || ServiceHosts.isLoopback(record.info().host())
+                || !ServiceHosts.nodesOn(record.info().host(), nodes).isEmpty()) {
+            return Optional.empty();
+        }
+        for (ActionType type : ActionType.values()) {
+            var order = new ActionOrder(Level.of(key), type, Level.nameIn(key));
+            List<Prober> able = probers.stream()
+                    .filter(prober -> prober.can(type.word(), key))
+                    .toList();
+            if (able.size() > 1 && able.stream().noneMatch(prober -> mayRun(prober, order))) {
+                return Optional.of(type);
+            }
+        }
+        return Optional.empty();
     }
 
     /**
