@@ -54,15 +54,15 @@ public final class Mailer {
      */
     public Mailer(PartSettings settings, List<String> recipients, InstantSource clock) {
         this.server = MailServer.of(settings, clock);
-        this.from = address(settings.require("from"));
-        this.to = recipients.stream().map(Mailer::address).toList();
+        this.from = address("from", settings.require("from"));
+        this.to = recipients.stream().map(text -> address("to", text)).toList();
     }
 
-    private static Address address(String text) {
+    private static Address address(String setting, String text) {
         try {
             return new InternetAddress(text, true);
         } catch (AddressException e) {
-            throw new IllegalArgumentException("\"" + text + "\" is not a valid email address: " + e.getMessage(), e);
+            throw new InvalidAddressException(setting, text, e);
         }
     }
 

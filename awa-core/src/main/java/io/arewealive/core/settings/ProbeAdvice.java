@@ -1,7 +1,6 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.settings.keys.FormerNames;
-import io.arewealive.core.settings.keys.ServiceKeys;
 import io.arewealive.part.PartSettings;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +37,6 @@ public final class ProbeAdvice {
                     .filter(text -> text.contains(" # "))
                     .ifPresent(text -> warnings.put(
                             part, "what follows # is part of the text; a comment needs a line of its own"));
-        }
-        for (String part : ServiceKeys.actionNames()) {
-            settings.find(part)
-                    .filter(text -> text.matches("\"[^\"/][^\"]* [^\"]*\""))
-                    .ifPresent(text -> warnings.put(
-                            part, "with its quotes, the whole line is the name of a program; remove them"));
         }
         return warnings;
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.senders.InvalidAddressException;
 import io.arewealive.core.senders.Mailer;
 import io.arewealive.core.senders.Webhook;
 import io.arewealive.core.settings.keys.Families;
@@ -93,7 +94,8 @@ public record ReceiverSettings(String name, Map<String, String> settings) implem
                         .toList();
                 read.warnAboutUnread(ofKind, "a receiver of the kind " + receiver.require("kind"), values);
             } catch (IllegalArgumentException e) {
-                String key = receiver.prefix() + "kind";
+                String key =
+                        receiver.prefix() + (e instanceof InvalidAddressException address ? address.setting() : "kind");
                 values.problems().error(key, values.origin(key), String.valueOf(e.getMessage()));
             }
         }

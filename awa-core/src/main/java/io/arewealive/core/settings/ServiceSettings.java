@@ -1,7 +1,5 @@
 package io.arewealive.core.settings;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.values.UrlHost;
@@ -24,6 +22,8 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -144,8 +144,9 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                     .isPresent();
             if (isShared) {
                 sum.update((part + "=" + text + "\n").getBytes(UTF_8));
-} else if (part.equals("replication")) { // the command may differ, but each node needs one
-sum.update(part.getBytes(UTF_8)); }
+            } else if (part.equals("replication")) { // the command may differ, but each node needs one
+                sum.update(part.getBytes(UTF_8));
+            }
         });
         return Long.toHexString(sum.getValue());
     }
@@ -170,7 +171,12 @@ sum.update(part.getBytes(UTF_8)); }
 
     /** Returns the port of a service: its setting, the one in its URL, or the default of Redis. Empty if there is none. */
     public String port() {
-        return find("port").or(() -> find("url").map(URL_PORT::matcher).filter(Matcher::lookingAt).map(url -> url.group(1))).orElse(isRedis() ? "6379" : "");
+        return find("port")
+                .or(() -> find("url")
+                        .map(URL_PORT::matcher)
+                        .filter(Matcher::lookingAt)
+                        .map(url -> url.group(1)))
+                .orElse(isRedis() ? "6379" : "");
     }
 
     public boolean isRedis() {
@@ -206,14 +212,42 @@ sum.update(part.getBytes(UTF_8)); }
         return providers.get(kind).create(settings);
     }
 
-    boolean changesRoles() { return settings.containsKey("promote") || settings.containsKey("demote"); }
+    boolean changesRoles() {
+        return settings.containsKey("promote") || settings.containsKey("demote");
+    }
+
+    /** Replicas that only other nodes know are not visible here, but a promote or demote command implies them. */
+    private void checkRestartOfPrimary(List<ServiceSettings> all, SettingValues values) {
+        if (!hasRole("master") || !new ServiceCommands(this).restarts()) {
+            return;
+        }
+        if (changesRoles()
+                || all.stream()
+                        .anyMatch(
+                                other -> other.hasRole("slave") && other.group().equals(group()))) {
+            String key = prefix() + "repair";
+            values.problems()
+                    .warn(
+                            key,
+                            values.origin(key),
+                            "a primary that restarts from an old snapshot can erase newer writes on its replicas; remove this setting unless the service saves every write to disk");
+        }
+    }
+
+    private boolean hasRole(String role) {
+        return role.equals(settings.get("role"));
+    }
+
+    private List<Optional<String>> group() {
+        return List.of(find("kind").or(() -> find("probe")), find("cluster"));
+    }
 
     /** Returns the names of the settings that only the probe can use. */
     private List<String> ofProbe() {
         return settings.keySet().stream()
                 .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // for its replication state
-.filter(part -> !(part.equals("port") && changesRoles()))
-.filter(part -> !ServiceKeys.isGeneral(part)
+                .filter(part -> !(part.equals("port") && changesRoles()))
+                .filter(part -> !ServiceKeys.isGeneral(part)
                         && !(family.equals(InstanceKeys.INSTANCES)
                                 && List.of("ip", "status").contains(part)))
                 .toList();
@@ -247,6 +281,7 @@ sum.update(part.getBytes(UTF_8)); }
                     service.require("ip");
                 } else {
                     new ServiceCommands(service).check(values);
+                    service.checkRestartOfPrimary(services, values);
                 }
                 ProbeAdvice.ofProperties(service.require("probe"), service)
                         .forEach((part, text) -> values.problems()

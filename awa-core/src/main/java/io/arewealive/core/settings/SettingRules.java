@@ -56,6 +56,7 @@ final class SettingRules {
         ReceiverSettings.check(values);
         ServiceSettings.check(values);
         WorkerSettings.check(values);
+        QuotedCommands.check(values);
         MissingModules.check(values);
         new JmxRules(values).check(security, surroundings.standalone());
         new HttpRules(values, otherKeySource(start))

@@ -20,11 +20,11 @@ public final class DriverKeys {
             .documentedDefault("master");
     static final KeySpec<String> START = KeySpec.of(
             DRIVERS + "NAME.start",
-            ValueTypes.text("a shell command"),
+            ValueTypes.SHELL_COMMAND,
             "Command that a script hook runs when this node becomes the leader.");
     static final KeySpec<String> STOP = KeySpec.of(
             DRIVERS + "NAME.stop",
-            ValueTypes.text("a shell command"),
+            ValueTypes.SHELL_COMMAND,
             "Command that a script hook runs when this node loses leadership, and when it starts without being the leader.");
     static final KeySpec<Path> SHELL = KeySpec.of(
                     DRIVERS + "NAME.shell", ValueTypes.path("a shell"), "Shell of a script hook.")
@@ -48,8 +48,8 @@ public final class DriverKeys {
             .asSecret();
     static final KeySpec<String> FROM = ofLauncher(
             KeySpec.of(DRIVERS + "NAME.from", ValueTypes.word("a mail address"), "Sender address of a mail hook."));
-    static final KeySpec<List<String>> TO = ofLauncher(KeySpec.of(
-            DRIVERS + "NAME.to", ValueTypes.listOf(ValueTypes.text("a mail address")), "Recipients of a mail hook."));
+    static final KeySpec<List<String>> TO =
+            ofLauncher(KeySpec.of(DRIVERS + "NAME.to", ValueTypes.mailAddresses(), "Recipients of a mail hook."));
     static final KeySpec<String> USER = ofLauncher(KeySpec.of(
             DRIVERS + "NAME.user", ValueTypes.word("a user of the server"), "User name of a mail hook at its server."));
     static final KeySpec<String> PASSWORD = ofLauncher(KeySpec.of(

@@ -19,19 +19,17 @@ public final class InstanceKeys {
             .documentedDefault("ssh");
     static final KeySpec<Integer> PORT =
             KeySpec.of(INSTANCES + "NAME.port", ValueTypes.port(), "Port for the probe, if it uses one.");
-    static final KeySpec<String> COMMAND = KeySpec.of(
-            INSTANCES + "NAME.command", ValueTypes.text("a shell command"), "Command that a command probe runs.");
+    static final KeySpec<String> COMMAND =
+            KeySpec.of(INSTANCES + "NAME.command", ValueTypes.SHELL_COMMAND, "Command that a command probe runs.");
     static final KeySpec<String> STATUS = KeySpec.of(
                     INSTANCES + "NAME.status",
-                    ValueTypes.text("a shell command"),
+                    ValueTypes.SHELL_COMMAND,
                     "Command that exits with 0 if the machine is running, whether or not it can be reached; otherwise it is stopped.")
             .documentedDefault("the machine should always run");
     static final KeySpec<String> START = KeySpec.of(
-            INSTANCES + "NAME.start",
-            ValueTypes.text("a shell command"),
-            "Command that awa instances start NAME runs.");
-    static final KeySpec<String> STOP = KeySpec.of(
-            INSTANCES + "NAME.stop", ValueTypes.text("a shell command"), "Command that awa instances stop NAME runs.");
+            INSTANCES + "NAME.start", ValueTypes.SHELL_COMMAND, "Command that awa instances start NAME runs.");
+    static final KeySpec<String> STOP =
+            KeySpec.of(INSTANCES + "NAME.stop", ValueTypes.SHELL_COMMAND, "Command that awa instances stop NAME runs.");
     static final KeySpec<Duration> INTERVAL = KeySpec.of(
                     INSTANCES + "NAME.interval", ValueTypes.duration("1s", "1h"), "Interval between probes.")
             .documentedDefault("awa.heartbeat.interval");

@@ -30,9 +30,9 @@ public final class ReceiverKeys {
                     "Lowest severity of the alerts that the receiver NAME gets.")
             .documentedDefault("warning");
     static final KeySpec<String> FROM =
-            KeySpec.of(RECEIVERS + "NAME.from", ValueTypes.text("a mail address"), "Sender address of the mails.");
-    static final KeySpec<List<String>> TO = KeySpec.of(
-            RECEIVERS + "NAME.to", ValueTypes.listOf(ValueTypes.text("a mail address")), "Recipients of the mails.");
+            KeySpec.of(RECEIVERS + "NAME.from", ValueTypes.word("a mail address"), "Sender address of the mails.");
+    static final KeySpec<List<String>> TO =
+            KeySpec.of(RECEIVERS + "NAME.to", ValueTypes.mailAddresses(), "Recipients of the mails.");
     static final KeySpec<String> USER = KeySpec.of(
             RECEIVERS + "NAME.user", ValueTypes.word("a user of the server"), "User name at the mail server.");
     static final KeySpec<String> PASSWORD = KeySpec.of(

@@ -92,7 +92,9 @@ public final class ServiceKeys {
             ValueTypes.word("a user name"),
             "User name for a jdbc or redis probe, or for the basic authentication of an http probe.");
     static final KeySpec<String> PASSWORD = KeySpec.of(
-                    SERVICES + "NAME.password", ValueTypes.text("a password"), "Password of NAME.user, or of a Redis server.")
+                    SERVICES + "NAME.password",
+                    ValueTypes.text("a password"),
+                    "Password of NAME.user, or of a Redis server.")
             .asSecret();
     static final KeySpec<String> QUERY = KeySpec.of(
                     SERVICES + "NAME.query", ValueTypes.text("an SQL statement"), "Query that a jdbc probe executes.")
@@ -104,7 +106,7 @@ public final class ServiceKeys {
             "Program that a process probe looks for on the machine of the node.");
     static final KeySpec<String> COMMAND = KeySpec.of(
             SERVICES + "NAME.command",
-            ValueTypes.text("a shell command"),
+            ValueTypes.SHELL_COMMAND,
             "Command that a command probe runs, such as a Nagios plugin.");
 
     static final KeySpec<String> PATH = KeySpec.of(
@@ -151,8 +153,10 @@ public final class ServiceKeys {
             ValueTypes.name(),
             "Package that runs the service, and alone starts and stops it.");
 
-    static final KeySpec<String> REPLICATION = KeySpec.of(SERVICES + "NAME.replication", ValueTypes.text("a shell command"),
- "Command that prints the replication state of the service: primary, replicating, disconnected or unknown. A redis probe needs none.");
+    static final KeySpec<String> REPLICATION = KeySpec.of(
+            SERVICES + "NAME.replication",
+            ValueTypes.SHELL_COMMAND,
+            "Command that prints the replication state of the service: primary, replicating, disconnected or unknown. A redis probe needs none.");
 
     /** The values of {@link #REPAIR}. */
     public enum Repair {
@@ -190,7 +194,8 @@ public final class ServiceKeys {
 
     /** Settings that are valid for one node only: secrets, commands that the node runs, and paths of its files. */
     public static final List<KeySpec<?>> NODE_LOCAL = Stream.concat(
-                    Stream.of(PASSWORD, PROCESS, COMMAND, TRUST, ACTION_TIMEOUT, REPAIR, COMMANDS, REPLICATION), ACTIONS.stream())
+                    Stream.of(PASSWORD, PROCESS, COMMAND, TRUST, ACTION_TIMEOUT, REPAIR, COMMANDS, REPLICATION),
+                    ACTIONS.stream())
             .toList();
 
     /** Settings that apply to a service whatever its probe is. */
@@ -209,7 +214,8 @@ public final class ServiceKeys {
                             ACTION_TIMEOUT,
                             REPAIR,
                             COMMANDS,
-                            PACKAGE, REPLICATION),
+                            PACKAGE,
+                            REPLICATION),
                     ACTIONS.stream())
             .toList();
 
@@ -228,7 +234,7 @@ public final class ServiceKeys {
     }
 
     private static KeySpec<String> action(String word, String description) {
-        return KeySpec.of(SERVICES + "NAME." + word, ValueTypes.text("a shell command"), description);
+        return KeySpec.of(SERVICES + "NAME." + word, ValueTypes.SHELL_COMMAND, description);
     }
 
     static List<KeySpec<?>> all() {
@@ -266,7 +272,8 @@ public final class ServiceKeys {
                                 ADDRESS,
                                 REPAIR,
                                 COMMANDS,
-                                PACKAGE, REPLICATION))
+                                PACKAGE,
+                                REPLICATION))
                 .toList();
     }
 }

@@ -10,7 +10,7 @@ public final class WorkerKeys {
     public static final String WORKERS = "awa.workers.";
     static final KeySpec<String> COMMAND = KeySpec.of(
             WORKERS + "NAME.command",
-            ValueTypes.text("a shell command"),
+            ValueTypes.SHELL_COMMAND,
             "Command that the worker NAME runs when services have changed; it reads {\"events\":[…]}.");
     static final KeySpec<Duration> TIMEOUT = KeySpec.of(
                     WORKERS + "NAME.timeout",

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The types of settings. */
 public final class ValueTypes {
@@ -22,6 +23,9 @@ public final class ValueTypes {
     /** Matches a password as a parameter, before the host, or in the notation of Oracle. */
     private static final Pattern PASSWORD_IN_URL =
             Pattern.compile("(?i)(passw(or)?d|pwd)[^=;&?]*=|//[^/@]*:[^/@]*@|:[^:/@]+/[^/@]+@");
+
+    /** A line for {@code /bin/sh}. Its quotes belong to the command. */
+    public static final ValueType<String> SHELL_COMMAND = text("a shell command");
 
     private ValueTypes() {}
 
@@ -32,6 +36,14 @@ public final class ValueTypes {
     /** A text that never contains quotes of its own, such as a user name. */
     public static ValueType<String> word(String rule) {
         return text(rule).withNormalizer(UsualForms::unquoted);
+    }
+
+    /** Email addresses. Quotes around the list or around an address are removed, but not those of a display name. */
+    public static ValueType<List<String>> mailAddresses() {
+        return listOf(text("a mail address"))
+                .withNormalizer(list -> Stream.of(UsualForms.unquoted(list).split(",", -1))
+                        .map(UsualForms::unquoted)
+                        .collect(Collectors.joining(",")));
     }
 
     public static ValueType<String> name() {
