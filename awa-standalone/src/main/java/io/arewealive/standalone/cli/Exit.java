@@ -16,5 +16,8 @@ public final class Exit {
     public static final int CONFIGURATION = 78;
     public static final int INTERRUPTED = 130;
 
+    /** The time of {@code --wait} has expired, and the operation continues. */
+    public static final int NOT_FINISHED = 124;
+
     private Exit() {}
 }

@@ -157,7 +157,8 @@ public final class KnownPackages {
      *
      * @throws CommandFailed if it does not run there within that time
      */
-    static void awaitArrival(Shell shell, Server server, String name, String node, boolean staysBound) {
+    static void awaitArrival(
+            Shell shell, Server server, String name, String node, boolean staysBound, Optional<Duration> limit) {
         PackageWait wait = PackageWait.forStop(name, definitions(server))
                 .plus(definition(server, name).start());
         long begin = System.nanoTime();
@@ -171,7 +172,14 @@ public final class KnownPackages {
                                 + other);
             });
             pendingChanges(server, name).filter(said::add).forEach(why -> shell.say("awa: " + why));
-            if (wait.isOver(now.state(), since(begin))) {
+            if (limit.isPresent() && since(begin).compareTo(limit.get()) >= 0) {
+                throw new CommandFailed(
+                        Exit.NOT_FINISHED,
+                        "package \"" + name + "\" is not running on " + node
+                                + " yet, and the move continues; follow it with: awa package status " + name
+                                + (staysBound ? "" : ". When it has arrived, run: awa package unbind " + name));
+            }
+            if (limit.isEmpty() && wait.isOver(now.state(), since(begin))) {
                 throw new CommandFailed(
                         Exit.FAILED,
                         "package \"" + name + "\" is not running on " + node + " after "

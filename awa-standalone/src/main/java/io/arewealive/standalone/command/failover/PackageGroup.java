@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -272,6 +273,14 @@ public final class PackageGroup extends Group {
                         + " after a failure of the node.")
         private boolean once;
 
+        @Option(
+                names = "--wait",
+                paramLabel = "TIME",
+                converter = Times.class,
+                description =
+                        "How long to wait for the move: 90s, 5m. Then exit with 124, while the move continues (default: as long as the stop and the start may take).")
+        private @Nullable Duration wait;
+
         MoveCommand(Shell shell) {
             super(shell);
         }
@@ -292,16 +301,18 @@ public final class PackageGroup extends Group {
             }
             String target = KnownPackages.requireNode(server, node);
             if (!once) {
-                KnownPackages.awaitArrival(shell(), server, name(), target, true);
+                KnownPackages.awaitArrival(shell(), server, name(), target, true, Optional.ofNullable(wait));
                 return outcome;
             }
             Runnable cancel = () -> cancel(server, former, target, timeout);
             var onSignal = Threads.helper("awa-stop", cancel);
             Runtime.getRuntime().addShutdownHook(onSignal);
             try {
-                KnownPackages.awaitArrival(shell(), server, name(), target, false);
+                KnownPackages.awaitArrival(shell(), server, name(), target, false, Optional.ofNullable(wait));
             } catch (CommandFailed e) {
-                cancel.run();
+                if (e.exitCode() != Exit.NOT_FINISHED) {
+                    cancel.run();
+                }
                 throw e;
             } finally {
                 Runtime.getRuntime().removeShutdownHook(onSignal);

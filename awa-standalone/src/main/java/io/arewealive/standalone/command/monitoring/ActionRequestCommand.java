@@ -37,7 +37,6 @@ final class ActionRequestCommand extends ServerCommand {
 
     private static final long POLL_MILLIS = 200;
     private static final int MAX_EVENTS = 1_000;
-    private static final int NOT_FINISHED = 124;
     private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
 
     private final String level;
@@ -84,7 +83,9 @@ final class ActionRequestCommand extends ServerCommand {
     /** The options of the actions that change the primary. */
     private static final class SwitchOptions {
 
-        @Option(names = "--skip-replication-check", description = "Switch even if the new primary is not replicating. This can lose data.")
+        @Option(
+                names = "--skip-replication-check",
+                description = "Switch even if the new primary is not replicating. This can lose data.")
         private boolean skipsReplicationCheck;
     }
 
@@ -97,13 +98,17 @@ final class ActionRequestCommand extends ServerCommand {
     /** Creates the command for an action. */
     static CommandLine line(Shell shell, String level, String action, String description) {
         var command = new ActionRequestCommand(shell, level, action);
-var line = new CommandLine(command);
-if (command.changesPrimary()) { line.addMixin("switch", command.switchOptions); }
+        var line = new CommandLine(command);
+        if (command.changesPrimary()) {
+            line.addMixin("switch", command.switchOptions);
+        }
         line.getCommandSpec().name(action).usageMessage().description(description);
         return line;
     }
 
-    private boolean changesPrimary() { return action.equals("switch") || action.equals("rolling_restart"); }
+    private boolean changesPrimary() {
+        return action.equals("switch") || action.equals("rolling_restart");
+    }
 
     @Override
     protected int execute(Server server) throws InterruptedException {
@@ -114,8 +119,10 @@ if (command.changesPrimary()) { line.addMixin("switch", command.switchOptions); 
                 .add("retries", retries)
                 .add("idempotent", idempotent);
         Optional.ofNullable(expires).ifPresent(time -> command.add("expires", time));
-if (switchOptions.skipsReplicationCheck) { command.add("skip_replication_check", true); }
-long lastEvent = changesPrimary() ? server.events().last(EventStream.CLUSTER) : 0;
+        if (switchOptions.skipsReplicationCheck) {
+            command.add("skip_replication_check", true);
+        }
+        long lastEvent = changesPrimary() ? server.events().last(EventStream.CLUSTER) : 0;
         var answer = HeartbeatAnswer.of(
                 server, Json.createObjectBuilder().add("level", level).add("command", command));
         if (!answer.isDone()) {
@@ -125,7 +132,9 @@ long lastEvent = changesPrimary() ? server.events().last(EventStream.CLUSTER) : 
         Duration timeout = wait == null ? (isDelayed ? Duration.ZERO : DEFAULT_WAIT) : wait;
         boolean waits = !timeout.isZero();
         int exit = waits ? follow(server, answer.ids(), timeout) : Exit.DONE;
-if (changesPrimary()) { showCaveats(server, answer.ids(), lastEvent); }
+        if (changesPrimary()) {
+            showCaveats(server, answer.ids(), lastEvent);
+        }
         if (printing().json()) {
             answer.show(shell(), printing());
         } else if (answer.ids().isEmpty() || !waits) {
@@ -171,7 +180,7 @@ if (changesPrimary()) { showCaveats(server, answer.ids(), lastEvent); }
             if (!open.isEmpty() && System.nanoTime() - end >= 0) {
                 mine.forEach(each -> shell().say("awa: " + each.action() + " " + each.name() + " is not done yet"
                         + each.problem().map(what -> ": it " + what).orElse("")));
-                return NOT_FINISHED;
+                return Exit.NOT_FINISHED;
             }
             if (!open.isEmpty()) {
                 Thread.sleep(POLL_MILLIS);
