@@ -25,6 +25,7 @@ import org.jgroups.protocols.MERGE3;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class AtRestTest {
     private int messageCount;
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {2, 3, 5, 10, 20, 50, 100})
     void idleMessagesGrowNoFasterThanTheNumberOfNodes(int count) {
         start(count);
@@ -56,6 +58,7 @@ class AtRestTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {4, 10, 20})
     void partitionsFindEachOtherWithOneRequestPerNode(int count) {
         start(count);

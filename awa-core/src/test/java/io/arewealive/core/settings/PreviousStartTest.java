@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class PreviousStartTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("givenSettings")
     void keepsSettingsOfJoinedNodeUntilOthersAreGiven(Map<String, String> given, Source source) throws IOException {
         ConfigFixture first = new ConfigFixture(directory);

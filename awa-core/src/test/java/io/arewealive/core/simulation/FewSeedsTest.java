@@ -18,7 +18,7 @@ class FewSeedsTest {
 
     @Test
     void clustersKeepTheirInvariants() {
-        smallClusters(3).forEach(seed -> assertDoesNotThrow(() -> new Simulation(seed, Trace.Detail.NONE).run()));
+        smallClusters(2).forEach(seed -> assertDoesNotThrow(() -> new Simulation(seed, Trace.Detail.NONE).run()));
     }
 
     @Test

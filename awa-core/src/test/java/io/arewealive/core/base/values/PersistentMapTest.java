@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PersistentMapTest {
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 5, 70, 400, 2_000})
     void everyVersionAgreesWithATreeMap(int keys) {
         var random = new Random(keys);

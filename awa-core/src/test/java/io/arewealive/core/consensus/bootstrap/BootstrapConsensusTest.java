@@ -45,6 +45,7 @@ class BootstrapConsensusTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"2, 2, 1", "2, 3, 1", "3, 3, 1", "3, 5, 1", "2, 6, 6"})
     void expectedInstancesBootstrapExactlyOneClusterDespiteFaults(int expected, int running, int resolved) {
         for (int seed = 0; seed < Effort.of(15, 50); seed++) {

@@ -137,6 +137,7 @@ class DatabaseDiscoveryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(booleans = {false, true})
     void rollingReplacementKeepsAllWrites(boolean killed) {
         startThree();

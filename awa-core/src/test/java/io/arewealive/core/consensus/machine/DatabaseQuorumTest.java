@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class DatabaseQuorumTest {
 
     /** The steps start ({@code +}), stop ({@code -}) or lose ({@code !}) instances, or let time pass. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "rolling update, 3, +4 -1 +5 -2 +6 -3",
         "rolling update of one, 1, +2 -1",
@@ -226,6 +228,7 @@ class DatabaseQuorumTest {
 
     /** The successor may be in the node table before it decides on its predecessor. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"0, 1", "0, 2", "1, 1", "5, 1", "5, 3", "30, 1", "30, 2"})
     void cleanStopOfTheOnlyInstanceIsNoLossHoweverSoonItsSuccessorJoins(int syncMillis, int successors) {
         cluster.syncNanos = syncMillis * 1_000_000L;

@@ -13,6 +13,7 @@ import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class KeepAliveTest {
     private final LocalCluster cluster = new LocalCluster(7);
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"1,1", "3,1", "3,2", "4,4"})
     void renewalsAreWrittenOnlyEveryTenSeconds(int nodes, int node) {
         LeadershipHolder holder = start(nodes, node);
@@ -56,6 +58,7 @@ class KeepAliveTest {
 
     /** A keep-alive would wait for a heartbeat and might then be refused, which takes from the time that a slow disk has. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 2, 4})
     void renewalsGoToTheLogAtOnceWhileItIsWritten(int node) {
         LeadershipHolder holder = start(4, node);
@@ -84,6 +87,7 @@ class KeepAliveTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {3, 4})
     void allRenewalsAreWrittenWhileANodeIsOlder(int old) {
         LeadershipHolder holder = start(4, 2);
@@ -129,6 +133,7 @@ class KeepAliveTest {
 
     /** One voter misses the last heartbeats, so it does not know by itself how late a renewal was confirmed. */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"2,0", "2,110", "2,230", "2,340", "3,0", "3,110", "3,230", "3,340"})
     void leaseDoesNotExpireEarlyIfOneVoterMissedItsRenewal(int voter, int phaseMillis) {
         LeadershipHolder holder = start(3, 1);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +122,7 @@ class LeaseChoiceTest {
     }
 
     @Test
+    @Tag("slow")
     void lateLoopSelectsTheLongLeaseUntilTenCalmMinutesHavePassed() {
         SimHost host = startAndWarmUp();
 

@@ -119,6 +119,7 @@ class LockExpiryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"1,false", "-1,false", "1,true", "-1,true"})
     void jumpOfAllClocksNeitherShortensLockNorKeepsItForEver(int hours, boolean isAfterRestart) {
         lock(TIME);

@@ -56,6 +56,7 @@ class OverloadBackoffTest {
     }
 
     @Test
+    @Tag("slow")
     void detectionIsFastAgainAfterOneMinuteAndForNodeThatReplaysTheSeries() {
         var cluster = new LargeCluster(9, 1);
         List.of(2, 3, 5, 6).forEach(node -> pause(cluster, node, 2));
@@ -77,6 +78,7 @@ class OverloadBackoffTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(booleans = {false, true})
     void onePartitionIsNoSeries(boolean followsHang) {
         var cluster = new LargeCluster(14, 2);
@@ -91,6 +93,7 @@ class OverloadBackoffTest {
     }
 
     @Test
+    @Tag("slow")
     void twoUnstableNodesAndCrashesOfOthersAreNoSeries() {
         var cluster = new LargeCluster(9, 3);
         for (int crashing : List.of(3, 6, 8, 9)) {

@@ -82,6 +82,7 @@ class PowerOffTest {
 
     /** When the power fails, no disk contains yet that the last edit is committed. */
     @Test
+    @Tag("slow")
     void currentNodeHasAllAcknowledgedEditsAfterPowerLoss() {
         for (int seed = 0; seed < 20; seed++) {
             cluster = new LocalCluster(seed);

@@ -46,6 +46,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,7 @@ class ProtocolTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {3, 5, 9})
     void acceptsNewerCommandsWhileNodesJoin(int size) {
         var cluster = new LocalCluster(size);

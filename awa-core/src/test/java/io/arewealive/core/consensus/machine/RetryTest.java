@@ -201,6 +201,7 @@ class RetryTest {
 
     /** As in a scale-out: the member that is asked has not caught up, so its command counts as forgotten. A refused server would exit. */
     @Test
+    @Tag("slow")
     void memberThatLagsFarBehindRefusesNoNewNode() {
         var cluster = new LocalCluster(1);
         cluster.start(1, true);

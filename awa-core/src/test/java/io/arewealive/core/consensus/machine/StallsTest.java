@@ -32,6 +32,7 @@ class StallsTest {
     private final LocalCluster cluster = new LocalCluster(1);
 
     @Test
+    @Tag("slow")
     void observersCatchUpAlthoughTheirFirstPingsAreLost() {
         var large = new LargeCluster(12, 1);
         List<Integer> observers = large.allExcept(large.voters());
@@ -164,6 +165,7 @@ class StallsTest {
     }
 
     @Test
+    @Tag("slow")
     void replacementIsRepeatedAfterRecoveryHasLostIt() {
         start(5);
         cluster.kill(1);
@@ -192,6 +194,7 @@ class StallsTest {
     }
 
     @Test
+    @Tag("slow")
     void outdatedVotersFindTheNodesThatReplacedThem() {
 
         start(3);
@@ -209,6 +212,7 @@ class StallsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(booleans = {false, true})
     void deletedNodeReturnsAfterTheViewWasSuspended(boolean isRecovered) {
         cluster.sizes = new SizeLimits(3, 4, 2);

@@ -20,11 +20,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The published status of a large cluster reuses the rows that a change does not affect, and shows the same as one that is built completely. */
+@Tag("slow")
 class StatusRowsTest {
 
     private static final int SIZE = 20;

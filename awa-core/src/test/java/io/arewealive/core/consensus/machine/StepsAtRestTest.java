@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class StepsAtRestTest {
     private static final int SECONDS = 10;
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 3, 12})
     void heartbeatsOfManyNodesCauseFewSteps(int count) {
         var cluster = idleCluster(count);

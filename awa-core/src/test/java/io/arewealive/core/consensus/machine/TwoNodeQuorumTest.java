@@ -285,6 +285,7 @@ class TwoNodeQuorumTest {
 
     /** As in services that embed AWA. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void eitherOfTwoEphemeralNodesMayStopOrCrash(int seed) {
         var services = new LocalCluster(seed);

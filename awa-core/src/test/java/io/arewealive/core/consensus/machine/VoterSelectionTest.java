@@ -212,6 +212,7 @@ class VoterSelectionTest {
 
     /** At any moment, including the time when the promotion is committed but the node does not know it yet. */
     @Test
+    @Tag("slow")
     void nodeThatLeavesDuringItsPromotionIsNoVoter() {
         boolean promoted = false;
         for (int millis = 0; millis < 1_500; millis += Effort.of(35, 7)) {
@@ -233,6 +234,7 @@ class VoterSelectionTest {
     }
 
     @Test
+    @Tag("slow")
     void lastNodeContinuesIfTwoLeaveDuringPromotion() {
         for (int millis = 0; millis < 1_500; millis += Effort.of(35, 7)) {
             var trial = new LocalCluster(millis);

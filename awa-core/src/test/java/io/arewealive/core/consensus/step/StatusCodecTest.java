@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StatusCodecTest {
@@ -39,6 +40,7 @@ class StatusCodecTest {
     }
 
     @Test
+    @Tag("slow")
     void invalidDataCausesNothingButWireExceptions() {
         Bytes whole = StatusCodec.encode(status());
         long seed = System.nanoTime();

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes with the same jobs, and a store that applies a limited number of writes in each step of virtual time. */
@@ -69,6 +70,7 @@ class ManyJobsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachRunIsClaimedByOneNodeOnly() {
         for (int hour = 1; hour <= 2; hour++) {
             runAt(hour, 2_000);
@@ -88,6 +90,7 @@ class ManyJobsTest {
     }
 
     @Test
+    @Tag("slow")
     void turnOfAFrequentJobComesBeforeItsNextDueTime() {
         running.keySet().retainAll(Set.of(id(0)));
         writesPerStep = 10_000;
@@ -103,6 +106,7 @@ class ManyJobsTest {
     }
 
     @Test
+    @Tag("slow")
     void slowStoreGetsFewerWritesAtOnceAndAllJobsRun() {
         writesPerStep = 2;
         runAt(1, 20_000);

@@ -44,6 +44,7 @@ class DrainTest {
     }
 
     @Test
+    @Tag("slow")
     void the_only_node_on_which_it_works_keeps_it_until_an_operator_moves_it() {
         breakStart(SimHost.Behavior.FAIL, n1, n2);
         define("3");
@@ -64,6 +65,7 @@ class DrainTest {
     }
 
     @Test
+    @Tag("slow")
     void a_preferred_node_whose_start_has_failed_is_passed_over() {
         breakStart(SimHost.Behavior.FAIL, n1);
         define("3");
@@ -93,6 +95,7 @@ class DrainTest {
     }
 
     @Test
+    @Tag("slow")
     void it_returns_if_it_ends_right_after_each_start() {
         define("3");
         n1.isInMaintenance = true;
@@ -107,6 +110,7 @@ class DrainTest {
     }
 
     @Test
+    @Tag("slow")
     void it_does_not_return_once_the_move_has_succeeded() {
         define("3");
         n1.isInMaintenance = true;

@@ -19,6 +19,7 @@ class FailingStartTest {
     private final SimCluster cluster = new SimCluster(1, SimCluster.Fence.NONE);
 
     @Test
+    @Tag("slow")
     void staysAnAlarmUntilAStartHasSucceeded() {
         cluster.hosts.forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.HANG));
         cluster.define(Map.of("start_timeout", "20", "restarts", "1"));

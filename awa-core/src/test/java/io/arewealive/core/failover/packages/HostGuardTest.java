@@ -217,6 +217,7 @@ class HostGuardTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"false, 18", "true, 50"})
     void holderThatReturnsSoonAfterTheQuorumIsNotFenced(boolean isInMaintenance, int seconds) {
         restartSwitch(isInMaintenance, seconds);
@@ -227,6 +228,7 @@ class HostGuardTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"false, 30", "true, 80"})
     void holderThatDoesNotReturnWithTheQuorumIsFenced(boolean isInMaintenance, int seconds) {
         restartSwitch(isInMaintenance, 1_000);
@@ -248,6 +250,7 @@ class HostGuardTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"SUCCEED, 10", "FAIL, 55", "HANG, 55"})
     void watchdogIsTheLastResortAfterTheAgents(SimHost.Behavior agent, int seconds) {
         cluster = new SimCluster(1, SimCluster.Fence.AGENT);

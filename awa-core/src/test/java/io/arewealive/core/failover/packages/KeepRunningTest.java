@@ -23,6 +23,7 @@ class KeepRunningTest {
     private SimHost holder;
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"stop", "freeze"})
     void restartedServerAdoptsThePackageAndSupervisesItAgain(String quorumLoss) {
         begin(SimCluster.Fence.AGENT, Map.of("quorum_loss", quorumLoss));
@@ -42,6 +43,7 @@ class KeepRunningTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(names = {"NONE", "IGNORED"})
     void timeDoesNotReleaseIt(SimCluster.Fence fence) {
         begin(fence, Map.of());
@@ -67,6 +69,7 @@ class KeepRunningTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(names = {"NONE", "AGENT"})
     void isBlockedUntilItsServerCanUseItsFileAgain(SimCluster.Fence fence) {
         begin(fence, Map.of());

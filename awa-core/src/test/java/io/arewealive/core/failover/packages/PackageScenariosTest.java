@@ -164,6 +164,7 @@ class PackageScenariosTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(booleans = {false, true})
     void secondRunStaysAProblemForTenMinutes(boolean isByHand) {
         begin(Fence.NONE, "stop");
@@ -222,6 +223,7 @@ class PackageScenariosTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "stop,delete",
         "stop,rename",

@@ -37,6 +37,7 @@ class PlannedOperationsTest {
     }
 
     @Test
+    @Tag("slow")
     void holderThatStartedInMaintenanceWaitsForItsSuccessor() {
         var planned = new PlannedOperations(1);
         planned.upgrade();

@@ -80,6 +80,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_standby_that_closes_slowly_delays_no_command() {
         start(SimCluster.Fence.AGENT, 0);
         closeSlowly(cluster.hosts.get(2));
@@ -111,6 +112,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_closing_standby_whose_status_recovers_releases_the_command() {
         start(SimCluster.Fence.AGENT, 0);
         SimHost standby = cluster.hosts.get(2);
@@ -133,6 +135,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_failed_package_has_only_its_time_limit() {
         SimHost holder = start(SimCluster.Fence.AGENT, 250);
 
@@ -143,6 +146,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_node_of_an_earlier_version_leaves_the_time_limit_as_it_is() {
         start(SimCluster.Fence.NONE, 250);
         cluster.hosts.get(2).protocol = Protocol.PLANNED_OPERATIONS - 1;

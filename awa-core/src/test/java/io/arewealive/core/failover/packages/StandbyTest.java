@@ -47,6 +47,7 @@ class StandbyTest {
     }
 
     @Test
+    @Tag("slow")
     void standbyThatLosesItsProgramIsNoCandidateUntilThatIsBack() {
         List<SimHost> standbys = cluster.hosts.subList(1, 3);
         standbys.forEach(host -> host.behaviors.put(SimHost.Word.STATUS, SimHost.Behavior.UNUSABLE));
@@ -140,6 +141,7 @@ class StandbyTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"25", "34"})
     void crashOfTheRegularRunDoesNotProveThatTheStatusIsLocal(String pace) {
         var shared = new SimCluster(1, SimCluster.Fence.NONE);

@@ -40,6 +40,7 @@ class UnservedPackagesTest {
     }
 
     @Test
+    @Tag("slow")
     void packageThatRunsOrWasStoppedDoesNotAlarm() {
         cluster.define(Map.of());
         cluster.run(20);

@@ -68,6 +68,7 @@ class JGroupsPayloadTest {
     }
 
     @Test
+    @Tag("slow")
     void invalidLengthsCauseNoLargeAllocations() throws Exception {
         for (Map.Entry<String, byte[]> each : packets().entrySet()) {
             for (int at = 0; at < each.getValue().length; at++) {

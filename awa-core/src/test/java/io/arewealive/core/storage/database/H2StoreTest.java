@@ -4,8 +4,10 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 
 /** The store in an H2 database of the application. */
+@Tag("slow")
 class H2StoreTest extends TableStoreContract {
 
     private final DataSource source;

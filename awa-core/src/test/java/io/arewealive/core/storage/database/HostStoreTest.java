@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store in separate tables in a database of the application. */
+@Tag("slow")
 class HostStoreTest extends TableStoreContract {
 
     private final DataSource source = Hsql.inMemory("host-" + UUID.randomUUID());

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class DiscoverySqlTest {
     }
 
     @Test
+    @Tag("slow")
     void writesToOracleInBatches() throws SQLException {
         var table = new DiscoveryTable(database("Oracle"), "orders", true);
         table.list();

@@ -53,6 +53,7 @@ class TiersTest {
 
     /** Each move needs a new connection. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {47, 97, 297})
     void lossOfAnObserverMovesFewOthers(int size) {
         var before = new Tiers(voters, ids(size), 20);

@@ -54,6 +54,7 @@ class TakeoverRulesTest {
      * @param expected the first decision, and after how many seconds
      */
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
         STARTED     | -                           | PRESUMED 0
         STARTED     | bystander                   | nothing
