@@ -71,6 +71,9 @@ jobs:
         with:
           gradle-version: '8.14'
       - run: .ci/long "$PART"
+      - name: Fail if a script lacked a prerequisite
+        run: |
+          if grep '^skipped: ' "target/long/$PART.log"; then exit 1; fi
       - uses: actions/upload-artifact@v4
         if: always()
         with:
