@@ -60,6 +60,21 @@ class RepairWaitsTest {
     }
 
     @Test
+    void crashLoopInSystemdDoesNotExtendTheWait() {
+        monitorUnit();
+        web.state = DOWN;
+
+        for (int crash = 0; crash < 7; crash++) {
+            web.unit = CHANGING;
+            cluster.run(4);
+            web.unit = new UnitState.Active("web.service", cluster.nanos());
+            cluster.run(4);
+        }
+
+        assertEquals(RESTART, cluster.takeCommands());
+    }
+
+    @Test
     void waitEndsWhenTheUnitFails() {
         monitorUnit();
         web.state = DOWN;

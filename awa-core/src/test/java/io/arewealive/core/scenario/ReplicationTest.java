@@ -97,6 +97,32 @@ class ReplicationTest {
     }
 
     @Test
+    void briefFailureToReadTheStateDoesNotPermitASwitch() {
+        monitor();
+        b.state = UP.with(Replication.UNKNOWN);
+
+        operator.services().switchMaster(operator.select("b"), ActionOptions.DEFAULT);
+        cluster.run(5);
+        b.state = DISCONNECTED;
+        cluster.run(45);
+
+        assertEquals("", cluster.takeCommands());
+    }
+
+    @Test
+    void serviceThatNeverReportsItsStateIsSwitchedWithoutDelay() {
+        b.state = UP.with(Replication.UNKNOWN);
+        a.on(cluster.n1);
+        b.on(cluster.n2);
+        cluster.run(5);
+
+        operator.services().switchMaster(operator.select("b"), ActionOptions.DEFAULT);
+        cluster.run(3);
+
+        assertEquals(SWITCH, cluster.takeCommands());
+    }
+
+    @Test
     void masterKeepsItsRoleIfItsSuccessorDoesNotRun() {
         monitor();
         b.state = DOWN;

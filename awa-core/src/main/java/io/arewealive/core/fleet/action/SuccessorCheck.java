@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param revision the revision of its record
  * @param cluster returns the current records
  * @param actionTimeout the action timeout of the primary
- * @param unchecked is told why if the switch continues without a check of the replication
+ * @param unchecked receives the reason if the switch continues without a replication check
  */
 public record SuccessorCheck(
         Action action,

@@ -12,6 +12,7 @@ import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what the node that monitors a service stores about its replication. Not thread-safe. */
@@ -20,11 +21,15 @@ final class ReplicationReports {
     /** Longer than a replica usually needs to reconnect after a restart or a switch. */
     private static final long LASTING_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** How long a switch waits for a service that used to report its state. A replica may be slow to answer precisely because it is syncing. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
+
     private final ServiceDefinition definition;
 
     /** The result of the latest probe that found the service running. */
     private Optional<Observation> latest = Optional.empty();
 
+    private OptionalLong unreadableSinceNanos = OptionalLong.empty();
     private long probeNanos;
     private long requestedFor;
     private long checkedFor;
@@ -36,11 +41,23 @@ final class ReplicationReports {
     }
 
     void observed(Observation found, long nanos) {
-        checkedFor = found.serves() ? requestedFor : 0;
-        if (found.serves()) {
-            latest = Optional.of(found);
-            probeNanos = nanos;
+        if (!found.serves()) {
+            checkedFor = 0;
+            return;
         }
+        if (hasKnownState(found)) {
+            unreadableSinceNanos = OptionalLong.empty();
+        } else if (latest.isPresent() && hasKnownState(latest.get())) {
+            unreadableSinceNanos = OptionalLong.of(nanos);
+        }
+        boolean isRetrying = unreadableSinceNanos.isPresent() && nanos - unreadableSinceNanos.getAsLong() < RETRY_NANOS;
+        checkedFor = isRetrying ? 0 : requestedFor;
+        latest = Optional.of(found);
+        probeNanos = nanos;
+    }
+
+    private static boolean hasKnownState(Observation found) {
+        return found.replication().orElse(Replication.UNKNOWN) != Replication.UNKNOWN;
     }
 
     /** Returns whether a switch to this service has just begun. The caller must then discard a running probe, and start a new one. */

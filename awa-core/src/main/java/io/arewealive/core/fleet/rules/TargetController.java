@@ -35,7 +35,7 @@ public final class TargetController {
     private final boolean mayStop;
     private final FailureCrossCheck crossCheck;
     private final Repairs repairs;
-    private final StartupWait startup;
+    private final RestartDelay restartDelay;
     private ProbeResults results;
     private StateReports reports;
     private ReplicationReports replication;
@@ -52,7 +52,7 @@ public final class TargetController {
         this.mayStop = mayStop;
         this.crossCheck = new FailureCrossCheck(definition);
         this.repairs = new Repairs(definition);
-        this.startup = new StartupWait(definition);
+        this.restartDelay = new RestartDelay(definition);
         this.results = new ProbeResults(definition.service().retries());
         this.reports = new StateReports(definition, mayStop);
         this.replication = new ReplicationReports(definition);
@@ -95,7 +95,7 @@ public final class TargetController {
         }
         Optional<StateCode> before = confirmedCode();
         results.add(found);
-        startup.observed(found, nanos);
+        restartDelay.observed(found, nanos);
         replication.observed(found, nanos);
         lastProbeNanos = OptionalLong.of(nanos);
         if (found.isHealthy()) {
@@ -122,7 +122,7 @@ public final class TargetController {
 
     /** Reports the answer to {@link Decision.AskSystemd}. */
     public void unitsObserved(UnitState state, long nanos) {
-        startup.answered(state, nanos);
+        restartDelay.answered(state, nanos);
     }
 
     /** Reports the end of {@link Decision.RunAction}. Returns whether to probe the target now. */
@@ -239,8 +239,8 @@ public final class TargetController {
         FleetView view = rules.view();
         Optional<String> ofService = rules.ofService(definition.key());
         Optional<String> ofNode = rules.ofThisNode(definition);
-        boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && startup.beginsQuery(nanos);
-        Optional<String> local = ofNode.or(() -> startup.reason(failingSinceNanos.orElse(nanos), nanos));
+        boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && restartDelay.beginsQuery(nanos);
+        Optional<String> local = ofNode.or(() -> restartDelay.reason(failingSinceNanos.orElse(nanos), nanos));
         // An action is shown anyway, and a node on the host of the service may well restart it.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
@@ -253,7 +253,7 @@ public final class TargetController {
             return Optional.of(new Decision.AskSystemd());
         }
         return repairs.confirmedFailure()
-                .filter(any -> canWrite && startup.isUpToDate() && rules.isAgreed(definition, isReporter))
+                .filter(any -> canWrite && restartDelay.isUpToDate() && rules.isAgreed(definition, isReporter))
                 .flatMap(cause -> restart(cause, view));
     }
 

@@ -164,15 +164,25 @@ stop() {
   exit 1
 }
 
-# The stop job comes first, so that Restart= does not start the unit again.
-kill_unit() {
+may_have_processes() {
   query
   case $active:$result in
     failed:timeout) ;;
-    inactive:* | failed:*) return ;;
+    inactive:* | failed:*) return 1 ;;
   esac
-  systemctl --no-ask-password stop --no-block -- "$unit"
-  case $id in *.service | *.scope) systemctl --no-ask-password kill -s KILL -- "$unit"; printf '%s\n' "$id" ;; esac
+}
+
+# The stop job comes first, so that Restart= does not start the unit again. A call may also fail after it has sent the signal.
+kill_unit() {
+  may_have_processes || return
+  for _ in 1 2 3 4; do
+    systemctl --no-ask-password stop --no-block -- "$unit"
+    case $id in *.service | *.scope) ;; *) return ;; esac
+    if systemctl --no-ask-password kill -s KILL -- "$unit" || ! may_have_processes; then
+      printf '%s\n' "$id"
+      return
+    fi
+  done
 }
 
 # Everything runs at once, because another node takes over about a second later.

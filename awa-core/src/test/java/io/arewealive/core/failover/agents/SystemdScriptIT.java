@@ -267,6 +267,21 @@ class SystemdScriptIT {
                         .toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"exit 1, 4, ''", "[ $(grep -c ^kill calls) = 2 ]; exit, 2, web.service"})
+    void failedKillIsRepeatedAndReportedOnlyIfItSucceeds(String reaction, int calls, String reported) throws Exception {
+        state("Id=web.service ActiveState=deactivating");
+        Files.writeString(
+                home.resolve("systemctl"), SYSTEMCTL.replace("stop) echo", "kill) " + reaction + ";; stop) :"));
+
+        assertEquals(reported, output("kill").strip());
+        assertEquals(
+                calls,
+                Files.readAllLines(home.resolve("calls")).stream()
+                        .filter(line -> line.startsWith("kill"))
+                        .count());
+    }
+
     private void state(String properties) throws IOException {
         Files.writeString(home.resolve("state"), "LoadState=loaded " + properties + "\n");
     }

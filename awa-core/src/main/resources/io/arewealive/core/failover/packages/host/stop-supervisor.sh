@@ -79,8 +79,8 @@ is_kill_pending() { # TOKEN: sets deadline and now
 kill_at_deadline() { # TOKEN
   while is_kill_pending "$1"; do
     if [ "$now" -ge "$deadline" ]; then
-      store "$1.killed" "$(timeout -s KILL "$kill_limit" sh -c "$killer")"
-      return
+      units=$(timeout -s KILL "$kill_limit" sh -c "$killer")
+      [ $? -gt 128 ] || { store "$1.killed" "$units"; return; } # a late kill is better than none, so repeat it after a timeout
     fi
     sleep 0.05
   done

@@ -96,6 +96,19 @@ class StopSupervisorIT {
     }
 
     @Test
+    void repeatsAKillThatTimesOut() throws Exception {
+        Path killed = registerSlowUnit();
+        supervisor.registerKill(
+                7,
+                "mkdir %s && exec tail -f /dev/null; touch %s; echo db.service"
+                        .formatted(directory.resolve("tried"), killed));
+
+        supervisor.extendPermission(() -> Optional.of(Duration.ZERO));
+
+        await().atMost(MINUTE).until(() -> Files.exists(killed));
+    }
+
+    @Test
     void killsUnitsOnlyAtTheDeadlineOfTheServerAndThenCompletesTheStop() throws Exception {
         Path killed = registerSlowUnit();
         for (Optional<Duration> time : List.of(Optional.<Duration>empty(), Optional.of(Duration.ofHours(1)))) {

@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 
 /**
  * Decides whether a failing service may merely be starting or stopping, so that a restart must wait. It asks systemd if the service has a
- * unit. Each wait is limited to the action timeout. Not thread-safe.
+ * unit. A wait is limited to the action timeout, even if systemd keeps restarting the unit. Not thread-safe.
  */
-final class StartupWait {
+final class RestartDelay {
 
     private static final long POLL_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -24,7 +24,7 @@ final class StartupWait {
     private OptionalLong servedNanos = OptionalLong.empty();
     private OptionalLong changingSinceNanos = OptionalLong.empty();
 
-    StartupWait(ServiceDefinition service) {
+    RestartDelay(ServiceDefinition service) {
         this.hasUnits = service.handling().units().isPresent();
         this.timeoutNanos = service.actionTimeout().toNanos();
     }
@@ -53,7 +53,7 @@ final class StartupWait {
         isAsking = false;
         isOutdated = false;
         answerNanos = nanos;
-        changingSinceNanos = state instanceof UnitState.Changing
+        changingSinceNanos = describeChange(nanos).isPresent()
                 ? OptionalLong.of(changingSinceNanos.orElse(nanos))
                 : OptionalLong.empty();
     }
@@ -73,7 +73,11 @@ final class StartupWait {
     }
 
     private Optional<String> ofUnit(long nanos) {
-        if (unit instanceof UnitState.Changing changing && nanos - changingSinceNanos.orElse(nanos) < timeoutNanos) {
+        return nanos - changingSinceNanos.orElse(nanos) < timeoutNanos ? describeChange(nanos) : Optional.empty();
+    }
+
+    private Optional<String> describeChange(long nanos) {
+        if (unit instanceof UnitState.Changing changing) {
             return Optional.of("systemd is starting or stopping " + changing.unit());
         }
         // A unit with Type=simple is active long before its daemon responds.
