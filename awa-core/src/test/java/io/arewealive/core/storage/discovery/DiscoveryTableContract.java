@@ -1,5 +1,7 @@
 package io.arewealive.core.storage.discovery;
 
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -162,8 +164,9 @@ abstract class DiscoveryTableContract {
                 RowChange claim = put("cluster", round, round + 1L);
                 var start = new java.util.concurrent.CyclicBarrier(4);
                 Callable<Boolean> node = () -> {
-                    table.list();
-                    start.await(1, TimeUnit.MINUTES);
+                    // H2 shows a new table a moment before its primary key. A node then tries again.
+Awaitility.await().atMost(Duration.ofSeconds(30)).pollInSameThread().pollDelay(Duration.ZERO).ignoreException(UnsafeTableException.class).until(() -> table.list() != null);
+start.await(1, TimeUnit.MINUTES);
                     return table.change(List.of(claim, put("a/" + UUID.randomUUID(), 0, 1)))
                             .applied();
                 };
