@@ -4,10 +4,8 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.lease.rules.ShorterLease;
 import io.arewealive.event.EventType;
-import io.arewealive.kv.KvWrite;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,9 +23,6 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final Duration WRITE_TIMEOUT = Duration.ofMillis(250);
     private static final int MAX_NAMED = 5;
-
-    /** An event needs a write. This condition always holds, because no leadership has that name. */
-    private static final KvWrite NO_CHANGE = new KvWrite.RequireRevision(LeadershipController.holderKey("-"), 0);
 
     /** Shortens a lease if the key is still bound to it. If that fails, the next node waits longer. */
     static void shorten(String key, ShorterLease lease, ControllerContext context) {
@@ -62,11 +57,7 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
                 node,
                 node + " closes with unfinished work: " + named,
                 Map.of("unfinished", named));
-        context.store()
-                .submit(
-                        new Command.WriteAndPublish(NO_CHANGE, List.of(event)),
-                        WRITE_TIMEOUT,
-                        outcome -> written.countDown());
+        context.store().submit(Command.WriteAndPublish.of(event), WRITE_TIMEOUT, outcome -> written.countDown());
         boolean unused = written.await(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

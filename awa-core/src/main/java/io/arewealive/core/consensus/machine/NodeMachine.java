@@ -131,7 +131,7 @@ public final class NodeMachine {
         this.duties = new LeaderDuties(context, submissions, staleVoters, confirmation);
         this.admission = new Admission(context, submissions);
         this.twoNodeQuorum = new TwoNodeQuorum(context, staleVoters);
-        this.gracefulLeave = new GracefulLeave(context, duties, quorum);
+        this.gracefulLeave = new GracefulLeave(context, duties, quorum, submissions);
         this.databaseUpdates = new DatabaseUpdates(context);
         this.epochs = new Epochs(context);
         this.ownRowUpdates = new OwnRowUpdates(context, submissions);

@@ -428,6 +428,11 @@ public interface Command {
             events = List.copyOf(events);
         }
 
+        /** Returns a command that only publishes an event. Its write is a condition that always holds. */
+        public static WriteAndPublish of(ClusterEventDraft event) {
+            return new WriteAndPublish(new KvWrite.RequireRevision(KvKeys.OWN + "never-written", 0), List.of(event));
+        }
+
         private static WriteAndPublish readFields(WireReader in) {
             return new WriteAndPublish(KvCodec.read(in.u8(), in), in.list(MAX_EVENTS, ClusterEventDraft::read));
         }

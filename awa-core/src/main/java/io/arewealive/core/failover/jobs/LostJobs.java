@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.consensus.state.TurnoverHistory;
 import io.arewealive.core.failover.jobs.rules.StoredJob;
 import io.arewealive.event.Event;
 import io.arewealive.node.NodeId;
@@ -29,7 +30,7 @@ public final class LostJobs {
         if (!all.isEmpty() && !evaluated.equals(Optional.of(all.get(all.size() - 1)))) {
             evaluated = Optional.of(all.get(all.size() - 1));
             departures.clear();
-            all.forEach(event -> Turnover.of(event).ifPresent(each -> departures.put(each.node(), each)));
+            new TurnoverHistory(all).turnovers().forEach(each -> departures.put(each.node(), each));
         }
         return job.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(departures.get(node)))

@@ -52,6 +52,15 @@ class LostInstancesTest {
         "a replacement that starts at the second attempt, +1 +2 +3 70s !3 30s +4 -4 +5, ''",
         "a deployment just after a replacement, +1 +2 +3 70s !3 30s +4 +5 -4, ''",
         "a scale-down long after a replacement, +1 +2 +3 70s !3 +4 70s -4, ''",
+        "a restart with its data that fails, +1 +2 +3 70s !3 ^3 -3, instance-lost n3",
+        "a late restart that fails, +1 +2 +3 70s !3 40s ^3 -3, instance-lost n3",
+        "a restart that fails after a host failure, +1 +2 +3 70s ~3 40s !3 ^3 -3, instance-lost n3",
+        "a restart that succeeds at the second attempt, +1 +2 +3 70s !3 ^3 -3 ^3, ''",
+        "a scale-down long after a restart, +1 +2 +3 70s !3 ^3 70s -3, ''",
+        "a deployment just after a restart, +1 +2 +3 70s !3 ^3 +4 -3, ''",
+        "a stop after a stall, +1 +2 +3 70s ~3 =3 11s -3, ''",
+        "a stop after a short hang, +1 +2 +3 70s ~3 8s =3 11s -3, ''",
+        "a stop after a long hang, +1 +2 +3 70s ~3 40s =3 11s -3, ''",
         "a late replacement, +1 +2 +3 !3 70s +4, ''",
         "one replacement for two, +1 +2 +3 !3 20s !2 20s +4, instance-lost n2",
         "a replacement just before, +1 +2 70s +3 !1, ''",
@@ -81,6 +90,7 @@ class LostInstancesTest {
     }
 
     @Test
+    @Tag("slow")
     void warningHasNoGapWhenTheRowIsDeleted() {
         play("+1 +2 +3 !3");
         cluster.afterStep = (host, effects) -> assertNotEquals("", warnings(host));
@@ -91,6 +101,7 @@ class LostInstancesTest {
     }
 
     @Test
+    @Tag("slow")
     void restartsUnderOneNameCountAsCrashes() {
         play("+1 +2");
         for (int number = 3; number <= 5; number++) {
@@ -135,6 +146,16 @@ class LostInstancesTest {
     }
 
     @Test
+    void failedRestartInMaintenanceIsNoWarning() {
+        play("+1 +2 +3");
+        submit(new Command.BeginMaintenance(Optional.of(LocalCluster.id(3)), 3_600_000, ""));
+
+        play("!3 ^3 -3");
+
+        assertEquals("", warnings(cluster.host(1)));
+    }
+
+    @Test
     void nodeIsNotIsolatedIfAllOthersAreInMaintenance() {
         play("+1");
         cluster.join(LocalCluster.node(2, Lifetime.PERMANENT), false);
@@ -162,7 +183,7 @@ class LostInstancesTest {
         assertEquals("", warnings(cluster.host(1)));
     }
 
-    /** The steps start ({@code +}), stop ({@code -}) or kill ({@code !}) instances, or let seconds pass. */
+    /** The steps start (+), stop (-), kill (!), restart (^), freeze (~) or resume (=) instances, or let seconds pass. */
     private void play(String steps) {
         for (String step : steps.split(" ", -1)) {
             int[] numbers = step.chars()
@@ -173,6 +194,8 @@ class LostInstancesTest {
                 case '+' -> database.start(numbers);
                 case '-' -> cluster.stop(numbers);
                 case '!' -> IntStream.of(numbers).forEach(cluster::kill);
+                case '^' -> cluster.boot(cluster.host(numbers[0]));
+                case '~', '=' -> cluster.host(numbers[0]).frozen = step.charAt(0) == '~';
                 default -> cluster.run(Units.duration(step));
             }
             cluster.run(SOON);

@@ -1,6 +1,8 @@
 package io.arewealive.core.consensus.machine.membership;
 
 import io.arewealive.core.consensus.discovery.QuorumSetting;
+import io.arewealive.core.consensus.machine.commands.CommandClient;
+import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
 import io.arewealive.core.consensus.machine.context.Quorum;
@@ -8,12 +10,19 @@ import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RaftView;
+import io.arewealive.core.consensus.state.ClusterEventDraft;
+import io.arewealive.core.consensus.state.Command;
+import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.state.TurnoverHistory;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,6 +44,8 @@ public final class GracefulLeave implements MachinePart {
     private final MachineContext context;
     private final LeaderDuties duties;
     private final Quorum quorum;
+    private final CommandSubmissions submissions;
+    private final long startNanos;
     private long token;
     private long deadlineNanos;
     private long nextNanos;
@@ -43,10 +54,12 @@ public final class GracefulLeave implements MachinePart {
     private Optional<NodeId> notifiedLeader = Optional.empty();
     private boolean done;
 
-    public GracefulLeave(MachineContext context, LeaderDuties duties, Quorum quorum) {
+    public GracefulLeave(MachineContext context, LeaderDuties duties, Quorum quorum, CommandSubmissions submissions) {
         this.context = context;
         this.duties = duties;
         this.quorum = quorum;
+        this.submissions = submissions;
+        this.startNanos = context.nanos();
     }
 
     /** Returns how long a node waits at most. With the database in the quorum, it may have to succeed a lost leader first. */
@@ -59,7 +72,30 @@ public final class GracefulLeave implements MachinePart {
         deadlineNanos = context.nanos() + timeoutNanos;
         nextNanos = context.nanos();
         active = true;
+        reportSurvival();
         context.member().beginLeaving();
+    }
+
+    /** Only this process knows that it hung or was partitioned a moment ago, and was not restarted. */
+    private void reportSurvival() {
+        Node self = context.setup().self();
+        if (self.lifetime() != Lifetime.EPHEMERAL) {
+            return;
+        }
+        Instant now = Instant.ofEpochMilli(context.wallMillis());
+        Optional<ClusterEventDraft> event = new TurnoverHistory(
+                        context.state().events().after(0))
+                .survivalOf(self, now.minusNanos(context.nanos() - startNanos), now);
+        if (event.isPresent()) {
+            submissions.submit(
+                    new Envelope(
+                            submissions.newCommandId(),
+                            context.wallMillis(),
+                            "node:" + self.name(),
+                            Command.WriteAndPublish.of(event.get())),
+                    new CommandClient.Own(),
+                    CommandSubmissions.OWN_TIMEOUT_NANOS);
+        }
     }
 
     public void tick() {

@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.consensus.state.TurnoverHistory;
 import io.arewealive.core.problems.Repetitions;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.internal.LossDismissal;
@@ -62,11 +63,7 @@ final class InstanceProblems {
         if (!table.equals(evaluatedTable) || dismissed != evaluatedDismissal) {
             evaluatedTable = table;
             evaluatedDismissal = dismissed;
-            lost = new LostInstances(
-                    state.events().after(0).stream()
-                            .flatMap(event -> Turnover.of(event).stream())
-                            .toList(),
-                    dismissed);
+            lost = new LostInstances(new TurnoverHistory(state.events().after(0)).turnovers(), dismissed);
         }
     }
 

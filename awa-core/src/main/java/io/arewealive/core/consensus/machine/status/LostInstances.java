@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.Turnover;
+import io.arewealive.core.consensus.state.TurnoverHistory;
 import io.arewealive.core.problems.Repetitions;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
@@ -98,7 +99,7 @@ final class LostInstances {
         Turnover replaced = lossByReplacement.remove(departure.node());
         if (departure.kind() == Turnover.Kind.LEFT
                 && replaced != null
-                && departure.time().isBefore(joinOf(departure).plus(OVERLAP))) {
+                && departure.time().isBefore(joinOf(departure).plus(TurnoverHistory.STARTUP))) {
             takeReplacement(replaced, each -> each.time().isAfter(joinOf(departure)), lost)
                     .ifPresent(each -> lossByReplacement.put(each.node(), replaced));
             return;
