@@ -10,7 +10,7 @@ class HealthBean {
         var url = new JMXServiceURL(VirtualMachine.attach(args[0]).startLocalManagementAgent());
         var health = new ObjectName("io.arewealive:type=Health,cluster=shop");
         try (var connector = JMXConnectorFactory.connect(url)) {
-            for (String name : List.of("Health", "NodesOnline", "Problem", "Remedy")) {
+            for (String name : List.of("HealthStatus", "NodesOnline", "Problem", "Remedy")) {
                 System.out.print(name + "=" + connector.getMBeanServerConnection().getAttribute(health, name) + " ");
             }
         }

@@ -39,6 +39,8 @@ class HealthBeanTest {
             assertEquals(
                     List.of("warning  schedule report: no rows found [job-failed]; see the log"),
                     List.of((String[]) read("ProblemLines")));
+            assertEquals("WARNING", read("HealthStatus"));
+            assertEquals("1 of 1 nodes online, 1 problem: schedule report: no rows found", read("HealthSummary"));
             for (var attribute : server.getMBeanInfo(name()).getAttributes()) {
                 assertEquals("java.lang", read(attribute.getName()).getClass().getPackageName(), attribute.getName());
             }

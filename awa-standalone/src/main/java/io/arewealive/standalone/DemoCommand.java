@@ -134,7 +134,7 @@ final class DemoCommand implements Callable<Integer> {
         shell.say("Try in another terminal:");
         shell.say("  awa status --watch --data " + cluster.data(first));
         shell.say("  kill -9 " + cluster.pid(holder) + "      (the process of " + holder + ")");
-        shell.say("  jconsole " + cluster.pid(first) + "     (MBeans, io.arewealive, Cluster)");
+        shell.say("  jconsole " + cluster.pid(first) + "     (MBeans, io.arewealive, Health)");
         shell.say("  " + cluster.snmpwalk());
         shell.say("Ctrl-C ends the demo and removes all its files.");
         while (true) {

@@ -33,6 +33,12 @@ final class HealthBean {
                         "exit code",
                         "0 if healthy, 1 with a warning, 2 with a critical problem.",
                         status -> Health.of(status).exitCode()))
+                .attribute(Field.text(
+                        "healthStatus",
+                        "The health as a word: OK, WARNING or CRITICAL.",
+                        status -> Health.of(status).name()))
+                .attribute(Field.text(
+                        "healthSummary", "For people: the state of the cluster in one line.", HealthBean::summary))
                 .attribute(column("name"))
                 .attribute(column("viewer"))
                 .attribute(column("quorum"))
@@ -81,6 +87,20 @@ final class HealthBean {
                         (cluster, arguments) -> cluster.dismissLostInstances(
                                 CommandIds.readOptional(arguments, cluster.keyValue()), Timeouts.LOG.read(arguments))))
                 .build();
+    }
+
+    private static String summary(ClusterStatus status) {
+        String nodes = status.summary().online() + " of " + status.summary().total() + " nodes online"
+                + (status.quorum() ? "" : ", no quorum");
+        List<Problem> problems = alarms(status).toList();
+        if (problems.isEmpty()) {
+            return nodes + (Health.of(status) == Health.OK ? ", no problems" : "");
+        }
+        Problem worst = problems.get(0);
+        String count = problems.size() == 1 ? "1 problem: " : problems.size() + " problems, the worst: ";
+        return SEPARATORS
+                .matcher(nodes + ", " + count + worst.subject() + ": " + worst.message())
+                .replaceAll(" ");
     }
 
     private static Field<ClusterStatus> column(String name) {

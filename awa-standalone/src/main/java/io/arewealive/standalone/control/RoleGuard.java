@@ -7,12 +7,20 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import javax.management.Attribute;
+import javax.management.AttributeList;
+import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
 import javax.management.MBeanServer;
+import javax.management.ObjectInstance;
 import javax.management.ObjectName;
+import javax.management.openmbean.TabularData;
+import javax.management.openmbean.TabularDataSupport;
 import javax.management.remote.MBeanServerForwarder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * <p>No user can create or remove beans. An operator can use the beans of AWA and those of the Java platform's core. A monitor can read
  * attributes, and call operations that only return information. The system properties and command line arguments of the JVM are hidden,
  * since they may contain secrets.
+ *
+ * <p>JConsole and VisualVM fail if they cannot read these attributes, or use a diagnostic bean that exists. So the attributes are filtered, and
+ * that bean appears not to exist.
  */
 final class RoleGuard implements InvocationHandler {
 
@@ -34,6 +45,11 @@ final class RoleGuard implements InvocationHandler {
             Set.of("createMBean", "registerMBean", "unregisterMBean", "instantiate", "deserialize");
     private static final Set<String> WRITE_METHODS = Set.of("setAttribute", "setAttributes");
     private static final Set<String> HIDDEN_ATTRIBUTES = Set.of("SystemProperties", "InputArguments");
+    /** VisualVM needs these system properties. Other attributes show the version of the JVM anyway. */
+    private static final List<String> VERSION_PROPERTIES =
+            List.of("java.version", "java.vendor", "java.vm.name", "java.vm.version", "java.vm.vendor", "java.vm.info");
+
+    private static final String HIDDEN_BEAN = "com.sun.management:type=DiagnosticCommand";
 
     private static final String LISTENER_SUFFIX = "NotificationListener";
 
@@ -65,7 +81,13 @@ final class RoleGuard implements InvocationHandler {
             }
             default -> {
                 check(method.getName(), arguments);
-                return forward(method, withAuthor(method.getName(), withoutHidden(method.getName(), arguments)));
+                if (arguments.length > 0
+                        && isHiddenBean(arguments[0])
+                        && !method.getName().startsWith("query")) {
+                    return answerAsMissing(method.getName());
+                }
+                Object result = forward(method, withAuthor(method.getName(), arguments));
+                return result == null ? null : withoutHidden(method.getName(), arguments, result);
             }
         }
     }
@@ -89,10 +111,10 @@ final class RoleGuard implements InvocationHandler {
             throw reject(ReadOnlyRefusal.text(user, "change " + arguments[0]));
         }
         if (method.equals("invoke") && !mayInvoke(arguments)) {
-            throw reject(ReadOnlyRefusal.text(user, "call " + arguments[1] + " of " + arguments[0]));
-        }
-        if (method.equals("getAttribute") && HIDDEN_ATTRIBUTES.contains(arguments[1])) {
-            throw new SecurityException(arguments[1] + " is not shown, it may hold secrets");
+            String why = ReadOnlyRefusal.text(user, "call " + arguments[1] + " of " + arguments[0]);
+            throw isPlatformQuery((ObjectName) arguments[0], (String) arguments[1])
+                    ? new SecurityException(why)
+                    : reject(why);
         }
     }
 
@@ -102,14 +124,54 @@ final class RoleGuard implements InvocationHandler {
         return new SecurityException(why);
     }
 
-    private static Object[] withoutHidden(String method, Object[] arguments) {
-        if (!method.equals("getAttributes") || !(arguments[1] instanceof String[] names)) {
-            return arguments;
+    /** JMX clients repeat queries such as {@code getThreadInfo} every few seconds, which would flood the log. */
+    private static boolean isPlatformQuery(ObjectName bean, String operation) {
+        return !isOwn(bean) && operation.startsWith("get");
+    }
+
+    private static boolean isHiddenBean(@Nullable Object bean) {
+        Object name = bean instanceof ObjectInstance instance ? instance.getObjectName() : bean;
+        return name instanceof ObjectName known && known.getCanonicalName().equals(HIDDEN_BEAN);
+    }
+
+    private static boolean answerAsMissing(String method) throws InstanceNotFoundException {
+        if (method.equals("isRegistered")) {
+            return false;
         }
-        String[] shown = Arrays.stream(names)
-                .filter(name -> !HIDDEN_ATTRIBUTES.contains(name))
-                .toArray(String[]::new);
-        return new Object[] {arguments[0], shown};
+        throw new InstanceNotFoundException(HIDDEN_BEAN);
+    }
+
+    private static Object withoutHidden(String method, Object[] arguments, Object result) {
+        return switch (method) {
+            case "getAttribute" -> withoutSecrets((String) arguments[1], result);
+            case "getAttributes" -> withoutHidden((AttributeList) result);
+            case "queryNames", "queryMBeans" ->
+                ((Set<?>) result).stream().filter(bean -> !isHiddenBean(bean)).collect(Collectors.toSet());
+            default -> result;
+        };
+    }
+
+    private static AttributeList withoutHidden(AttributeList attributes) {
+        var shown = new AttributeList();
+        for (Attribute attribute : attributes.asList()) {
+            shown.add(new Attribute(attribute.getName(), withoutSecrets(attribute.getName(), attribute.getValue())));
+        }
+        return shown;
+    }
+
+    private static Object withoutSecrets(String attribute, Object value) {
+        if (!HIDDEN_ATTRIBUTES.contains(attribute)) {
+            return value;
+        }
+        if (!(value instanceof TabularData properties)) {
+            return new String[0];
+        }
+        var shown = new TabularDataSupport(properties.getTabularType());
+        VERSION_PROPERTIES.stream()
+                .map(name -> properties.get(new Object[] {name}))
+                .filter(Objects::nonNull)
+                .forEach(shown::put);
+        return shown;
     }
 
     /** Adds the user as the author to operations that record one, whatever author the client specifies. */

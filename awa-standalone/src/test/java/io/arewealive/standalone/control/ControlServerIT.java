@@ -1,5 +1,6 @@
 package io.arewealive.standalone.control;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,15 +25,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.AttributeList;
+import javax.management.InstanceNotFoundException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerConnection;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
+import javax.management.openmbean.TabularData;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -186,12 +190,36 @@ class ControlServerIT {
         try (JMXConnector connector = connect(role.word())) {
             MBeanServerConnection beans = connector.getMBeanServerConnection();
 
-            assertThrows(SecurityException.class, () -> beans.getAttribute(runtime, "InputArguments"));
-            assertEquals(
-                    List.of("Uptime"),
-                    beans.getAttributes(runtime, new String[] {"SystemProperties", "Uptime"}).asList().stream()
-                            .map(Attribute::getName)
-                            .toList());
+            var properties = (TabularData) beans.getAttribute(runtime, "SystemProperties");
+            assertEquals(6, properties.size());
+            assertTrue(
+                    properties.keySet().stream().allMatch(key -> key.toString().startsWith("[java.v")));
+            assertArrayEquals(new String[0], (String[]) beans.getAttribute(runtime, "InputArguments"));
+            Attribute arguments = beans.getAttributes(runtime, new String[] {"InputArguments"})
+                    .asList()
+                    .get(0);
+            assertArrayEquals(new String[0], (String[]) arguments.getValue());
+            List<Attribute> several = beans.getAttributes(runtime, new String[] {"SystemProperties", "Uptime"})
+                    .asList();
+            assertEquals(properties, several.get(0).getValue());
+            assertEquals("Uptime", several.get(1).getName());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(UserRole.class)
+    void diagnosticCommandsAppearNotToExist(UserRole role) throws Exception {
+        var commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
+        if (!server.isRegistered(commands)) {
+            server.registerMBean(new StandardMBean(new Probe.Bean(), Probe.class), commands);
+        }
+        try (JMXConnector connector = connect(role.word())) {
+            MBeanServerConnection beans = connector.getMBeanServerConnection();
+
+            assertFalse(beans.isRegistered(commands));
+            assertFalse(beans.queryNames(null, null).contains(commands));
+            assertEquals(Set.of(), beans.queryMBeans(commands, null));
+            assertThrows(InstanceNotFoundException.class, () -> beans.invoke(commands, "vmCommandLine", null, null));
         }
     }
 
