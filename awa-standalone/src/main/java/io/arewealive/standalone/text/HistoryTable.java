@@ -55,7 +55,7 @@ public final class HistoryTable {
         for (PlacementHistory place : history.places()) {
             table.row(
                     place.name(),
-                    percent(place.availability()),
+                    availability(place.availability(), place.unknown()),
                     Long.toString(place.outages()),
                     length(place.down()),
                     length(place.unknown()),
@@ -96,7 +96,7 @@ public final class HistoryTable {
         for (NodeHistory node : history.nodes()) {
             table.row(
                     node.name(),
-                    percent(node.availability()),
+                    availability(node.availability(), node.unknown()),
                     Integer.toString(node.outages().size()),
                     length(node.down()),
                     length(node.unknown()),
@@ -121,6 +121,12 @@ public final class HistoryTable {
             table.row("(all)", time(span.from()), time(span.to()), length(span.length()), "unknown: no leader");
         }
         return table;
+    }
+
+    /** The percentage leaves out unobserved time, which may hide an outage. */
+    private static String availability(OptionalDouble percent, Duration unobserved) {
+        boolean isPartial = percent.isPresent() && unobserved.toSeconds() > 0;
+        return percent(percent) + (isPartial ? " (" + length(unobserved) + " unobserved)" : "");
     }
 
     /** Rounds down, since 100 % would deny an outage. */

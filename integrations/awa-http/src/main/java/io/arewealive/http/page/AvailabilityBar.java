@@ -89,10 +89,14 @@ enum AvailabilityBar {
         addPath(bar, cells, Cell.UP, "good", 10);
         addPath(bar, cells, Cell.UNKNOWN, "idle", 1);
         addPath(bar, cells, Cell.DOWN, "bad", 5);
-        return new Element("p", "bar")
+        Element line = new Element("p", "bar")
                 .add(new Element("span").text(label))
                 .add(bar)
                 .add(new Element("b").text(percent(node)));
+        if (node.unknown().toSeconds() > 0) { // the percentage leaves this time out
+            line.add(Cards.soft("excludes " + Times.length(node.unknown()) + " unobserved"));
+        }
+        return line;
     }
 
     /** Draws adjacent cells as one rectangle, which keeps the page small. */

@@ -4,6 +4,7 @@ import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.event.Events;
+import io.arewealive.internal.AlertDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -68,7 +69,9 @@ final class EventCache {
         }
         for (Event event : stored.since(EventStream.CLUSTER, newestNumber, BATCH)) {
             newestNumber = event.number();
-            latest.addLast(event);
+            if (!isRepetition(event)) {
+                latest.addLast(event);
+            }
             if (FOR_AVAILABILITY.contains(event.type())) {
                 forAvailability.addLast(event);
             }
@@ -81,6 +84,14 @@ final class EventCache {
             oldest = Optional.of(forAvailability.getFirst());
         }
         return true;
+    }
+
+    /** Returns whether an alert only repeats an earlier cluster event. */
+    private static boolean isRepetition(Event event) {
+        return AlertDetails.of(event)
+                .flatMap(AlertDetails::announcedBy)
+                .filter(type -> !type.equals(AlertDetails.LOCAL))
+                .isPresent();
     }
 
     private boolean needsOlder(Instant now) {
@@ -107,7 +118,7 @@ final class EventCache {
         for (int i = batch.size() - 1; i >= 0 && forAvailability.size() < MAX_FOR_AVAILABILITY; i--) {
             Event event = batch.get(i);
             oldest = Optional.of(event);
-            if (latest.size() < LATEST) {
+            if (latest.size() < LATEST && !isRepetition(event)) {
                 latest.addFirst(event);
             }
             if (FOR_AVAILABILITY.contains(event.type())) {

@@ -22,10 +22,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The tables of leaderships, jobs, packages, services and checks. */
 record WorkTables(ClusterStatus status) {
+
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
 
     /** Returns the tables that have rows. */
     List<Element> render() {
@@ -142,7 +145,7 @@ record WorkTables(ClusterStatus status) {
     private static Row service(ServiceStatus each) {
         return probed(
                 name(each.name(), each.mode()),
-                each.host(),
+                LOOPBACK.contains(each.host()) ? each.node().orElse("unknown") : each.host(),
                 tone(each.code(), each.cause()),
                 each.code(),
                 each.previous(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.event.EventType;
+import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.ExampleCluster;
 import io.arewealive.http.ExampleClusters;
@@ -125,8 +126,29 @@ class StatusPageTest {
                 .advance(Duration.ofMinutes(1));
 
         assertContains(visibleText(cluster), "for 5 min: left No data from 2026-08-20 09:10:00 UTC for 3 min");
+        assertContains(visibleText(cluster), "92.95 % excludes 3 min unobserved");
         assertFalse(
                 visibleText(cluster.outage("db-1", Duration.ofMinutes(1), "")).contains("No data from"));
+    }
+
+    @Test
+    void namesTheNodeOfALocalService() {
+        var cluster = new ExampleCluster(3);
+        ServiceStatus local = ServiceStatus.COLUMNS.with(
+                Examples.shop(StateCode.RUNNING, ""), Map.of("host", "127.0.0.1", "node", "db-2"));
+        cluster.set(Section.SERVICES, List.of(local));
+
+        assertContains(visibleText(cluster), "shop nginx db-2 running");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"awa.service, false", "local, true"})
+    void listsAnAlertUnlessAnotherClusterEventHasReportedTheFailure(String announcedBy, boolean isListed) {
+        var cluster = new ExampleCluster(1);
+        cluster.record(
+                EventType.DEGRADED, Severity.INFO, "the alert", Map.of("alert", "a-1", "announced_by", announcedBy));
+
+        assertEquals(isListed, visibleText(cluster).contains("the alert"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.arewealive.http.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.ExampleCluster;
 import io.arewealive.http.ExampleClusters;
 import io.arewealive.http.Response;
@@ -11,7 +12,9 @@ import io.arewealive.http.testkit.Browser;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
+import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,6 +126,24 @@ class BrowserIT {
                 true,
                 browser.run("const root = document.documentElement; return root.scrollWidth <= root.clientWidth"));
         assertEquals(List.of(), browser.errors());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {390, 600, 1030, 1240})
+    void longStateKeepsItsDistanceFromTheNextColumn(int width) throws IOException {
+        browser.resize(width, 800);
+        open(ExampleClusters.withOutage(3))
+                .set(
+                        Section.SERVICES,
+                        Stream.of(StateCode.values())
+                                .map(code -> Examples.shop(code, ""))
+                                .toList());
+        browser.awaitText("#services", text -> text.contains("communication"));
+
+        assertEquals(List.of(), browser.run("""
+                return [...document.querySelectorAll('.card > table td .mark')]
+                  .filter(mark => mark.getBoundingClientRect().right > mark.parentNode.getBoundingClientRect().right - 5)
+                  .map(mark => mark.textContent)"""));
     }
 
     @Test
