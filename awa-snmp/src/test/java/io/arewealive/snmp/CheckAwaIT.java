@@ -1,5 +1,6 @@
 package io.arewealive.snmp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import io.arewealive.testkit.Examples;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -454,6 +456,67 @@ class CheckAwaIT {
         assertTrue(
                 out.startsWith("AWA CRITICAL - demo: package db: the fence failed [package-blocked]; repair it (seen"),
                 out);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-w offline=2", "--except-offline web-2"})
+    void countsSeveralProblemsAndListsThemInTheLongOutput(String options) throws Exception {
+        awa.report(
+                problem(ProblemCode.SERVICE_DOWN, Severity.CRITICAL, "service a"),
+                problem(ProblemCode.JOB_FAILED, Severity.WARNING, "schedule b"),
+                problem(ProblemCode.JOB_PAUSED, Severity.INFO, "schedule c"));
+
+        List<String> lines = check("127.0.0.1:" + port, options).out().lines().toList();
+
+        assertTrue(lines.get(0).contains("; 2 problems; service a: "), lines::toString);
+        assertEquals(
+                List.of(
+                        "CRITICAL: service a: is wrong [service-down]; mend it",
+                        "WARNING: schedule b: is wrong [job-failed]; mend it"),
+                lines.subList(1, lines.size()));
+    }
+
+    @Test
+    void longOutputStaysWithinTheLimitOfNagios() throws Exception {
+        String text = "ü|".repeat(200);
+        awa.report(Collections.nCopies(50, new Problem(ProblemCode.JOB_FAILED, Severity.WARNING, text, text, text))
+                .toArray(Problem[]::new));
+
+        String out = check("127.0.0.1:" + port, "").out();
+
+        assertTrue(out.getBytes(UTF_8).length <= 4096 && out.endsWith("and 47 more, which awa status lists\n"), out);
+        assertEquals(out.indexOf('|'), out.lastIndexOf('|'));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "service shop, --service shop, 0",
+        "schedule nightly, --job nightly, 0",
+        "package db, --package db, 0",
+        "package gone, --package gone, 0",
+        "service shop2, --service shop, 2",
+        "package shop, --service shop, 2"
+    })
+    void eitherItsOwnCheckOrTheClusterCheckReportsAProblem(String subject, String own, int ofCluster) throws Exception {
+        awa.set(Section.SERVICES, List.of(Examples.shop(StateCode.RUNNING, "")));
+        awa.report(problem(ProblemCode.RECORD_UNREADABLE, Severity.CRITICAL, subject));
+
+        assertEquals(
+                ofCluster,
+                check("127.0.0.1:" + port, "--except service:shop,job:nightly,package:db,package:gone")
+                        .exitCode());
+        assertEquals(
+                2 - ofCluster, check("127.0.0.1:" + port, own + " --dependent").exitCode());
+    }
+
+    @Test
+    void withoutAQuorumOnlyTheClusterCheckReportsProblems() throws Exception {
+        awa.updateStatus(awa.status().nodes(), false);
+        awa.report(problem(ProblemCode.PACKAGE_NOT_STOPPED, Severity.CRITICAL, "package db"));
+
+        assertEquals(3, check("127.0.0.1:" + port, "--package db --dependent").exitCode());
+        assertEquals(2, check("127.0.0.1:" + port, "--package db").exitCode());
+        assertTrue(check("127.0.0.1:" + port, "--except package:db").out().contains("[package-not-stopped]"));
     }
 
     private static Problem problem(ProblemCode code, Severity severity, String subject) {

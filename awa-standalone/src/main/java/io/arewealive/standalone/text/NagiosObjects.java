@@ -9,27 +9,30 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Creates objects for Nagios and Icinga 2: a host for each permanent node, which is up while the cluster reports it as online, and a host for the
- * cluster, with a service for all other problems.
+ * cluster, with a check for each service, job and package, and one check for all other problems.
  *
  * @param cluster the name of the cluster
  * @param nodes the nodes that get a host
+ * @param checks the objects that get their own check
  * @param hosts the SNMP agents to query, separated by commas
  */
-public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts) {
+public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectCheck> checks, String hosts) {
 
     private static final int DEFAULT_AGENT_COUNT = 3;
     private static final Pattern AGENT = Pattern.compile("(?:\\[(?<address>[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*(?:%[^]]+)?)]"
             + "|(?<name>[^:\\[\\]]+))(?::(?<port>\\d{1,5}))?");
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public NagiosObjects {
         nodes = List.copyOf(nodes);
+        checks = List.copyOf(checks);
     }
 
     /**
@@ -43,6 +46,7 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
         return new NagiosObjects(
                 status.cluster(),
                 status.nodes().stream().filter(NagiosObjects::isPermanent).toList(),
+                ObjectCheck.of(status),
                 String.join(",", asked));
     }
 
@@ -110,6 +114,8 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "    host_name      " + node.name(),
                 "    address        " + node.host(),
                 "    check_command  " + command() + "!" + hosts + "!--node " + node.name(),
+                "    parents        " + clusterHost(),
+                "    notification_options d,r,f",
                 "    check_interval 1",
                 "    retry_interval 1",
                 "    max_check_attempts 2",
@@ -128,78 +134,60 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
                 "    use                 generic-service",
                 "    host_name           " + clusterHost(),
                 "    service_description AWA",
-                "    check_command       " + command() + "!" + hosts
-                        + (nodes.isEmpty() ? "" : "!--except-offline " + names()),
+                "    check_command       " + command() + "!" + hosts + clusterOptions(),
                 "    check_interval      1",
                 "    retry_interval      1",
                 "    max_check_attempts  2",
                 "}"));
+        checks.forEach(check -> lines.addAll(nagiosService(check)));
         return lines;
+    }
+
+    private String clusterOptions() {
+        var options = new StringJoiner(" ", "!", "").setEmptyValue("");
+        if (!nodes.isEmpty()) {
+            options.add("--except-offline " + names());
+        }
+        if (!checks.isEmpty()) {
+            options.add("--except " + references());
+        }
+        return options.toString();
+    }
+
+    /** The check is UNKNOWN while the cluster has no quorum or is unreachable, so that state does not notify. */
+    private List<String> nagiosService(ObjectCheck check) {
+        return List.of(
+                "define service {",
+                "    use                 generic-service",
+                "    host_name           " + clusterHost(),
+                "    service_description " + check.description(),
+                "    check_command       " + command() + "!" + hosts + "!--" + check.description() + " --dependent",
+                "    notification_options w,c,r,f",
+                "    check_interval      1",
+                "    retry_interval      1",
+                "    max_check_attempts  2",
+                "}");
     }
 
     /** Returns the objects for Icinga 2. */
     public List<String> icinga() {
-        List<String> lines = new ArrayList<>(List.of(
-                "// The cluster " + cluster + ", by awa nagios config --icinga.",
-                "object CheckCommand \"" + command() + "\" {",
-                "  command = [ PluginDir + \"/check_awa\" ]",
-                "  arguments = {",
-                "    \"--conf\" = \"/etc/awa-snmp\"",
-                "    \"--cluster\" = \"" + cluster + "\"",
-                "    \"-H\" = \"$awa_hosts$\"",
-                "    \"--node\" = \"$awa_node$\"",
-                "    \"--except-offline\" = \"$awa_except_offline$\"",
-                "    \"--quorum\" = \"$awa_quorum$\"",
-                "    \"-w\" = \"$awa_warning$\"",
-                "    \"-c\" = \"$awa_critical$\"",
-                "    \"--min-online\" = \"$awa_min_online$\"",
-                "  }",
-                "}",
-                // not as variables of the host, since its service would inherit them
-                "object CheckCommand \"" + command() + "-answers\" {",
-                "  import \"" + command() + "\"",
-                "  arguments += {",
-                "    \"-w\" = \"offline=999999\"",
-                "    \"--quorum\" = \"ok\"",
-                "  }",
-                "}"));
-        nodes.forEach(node -> lines.addAll(List.of(
-                "object Host \"" + node.name() + "\" {",
-                "  check_command = \"" + command() + "\"",
-                "  " + (isV6(node) ? "address6" : "address") + " = \"" + node.host() + "\"",
-                "  vars.awa_hosts = \"" + hosts + "\"",
-                "  vars.awa_node = \"" + node.name() + "\"",
-                "  check_interval = 1m",
-                "  retry_interval = 30s",
-                "}")));
-        lines.addAll(List.of(
-                "object Host \"" + clusterHost() + "\" {",
-                "  check_command = \"" + command() + "-answers\"",
-                "  vars.awa_hosts = \"" + hosts + "\"",
-                "  check_interval = 1m",
-                "  retry_interval = 30s",
-                "}",
-                "object Service \"awa\" {",
-                "  host_name = \"" + clusterHost() + "\"",
-                "  check_command = \"" + command() + "\"",
-                "  vars.awa_hosts = \"" + hosts + "\""));
-        if (!nodes.isEmpty()) {
-            lines.add("  vars.awa_except_offline = \"" + names() + "\"");
-        }
-        lines.addAll(List.of("  check_interval = 1m", "  retry_interval = 30s", "}"));
-        return lines;
+        return new IcingaObjects(this).lines();
     }
 
-    private String names() {
+    String references() {
+        return checks.stream().map(ObjectCheck::reference).collect(Collectors.joining(","));
+    }
+
+    String names() {
         return nodes.stream().map(NodeStatus::name).collect(Collectors.joining(","));
     }
 
     /** Returns the name of the check command. It is different for each cluster, since a monitoring system may monitor several. */
-    private String command() {
+    String command() {
         return clusterHost();
     }
 
-    private String clusterHost() {
+    String clusterHost() {
         return "awa-" + cluster;
     }
 
@@ -207,7 +195,7 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, String hosts
         return isV6(node) ? "[" + node.host() + "]" : node.host();
     }
 
-    private static boolean isV6(NodeStatus node) {
+    static boolean isV6(NodeStatus node) {
         return node.host().indexOf(':') >= 0;
     }
 }

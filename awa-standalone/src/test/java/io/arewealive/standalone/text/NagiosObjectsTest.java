@@ -7,14 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.failover.JobStatus;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Section;
+import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.Statuses;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +56,8 @@ class NagiosObjectsTest {
                     host_name      db-1
                     address        db-1.example.com
                     check_command  awa-orders!db-1:1161,db-2:1161!--node db-1
+                    parents        awa-orders
+                    notification_options d,r,f
                     check_interval 1
                     retry_interval 1
                     max_check_attempts 2
@@ -86,6 +94,12 @@ class NagiosObjectsTest {
                     "-H" = "$awa_hosts$"
                     "--node" = "$awa_node$"
                     "--except-offline" = "$awa_except_offline$"
+                    "--except" = "$awa_except$"
+                    "--service" = "$awa_service$"
+                    "--job" = "$awa_job$"
+                    "--package" = "$awa_package$"
+                    "--dependent" = { set_if = "$awa_dependent$" }
+                    "--nodes-only" = { set_if = "$awa_nodes_only$" }
                     "--quorum" = "$awa_quorum$"
                     "-w" = "$awa_warning$"
                     "-c" = "$awa_critical$"
@@ -110,7 +124,7 @@ class NagiosObjectsTest {
                 object Host "awa-orders" {
                   check_command = "awa-orders-answers"
                   vars.awa_hosts = "db-1:1161,db-2:1161"
-                  check_interval = 1m
+                  check_interval = 30s
                   retry_interval = 30s
                 }
                 object Service "awa" {
@@ -120,7 +134,37 @@ class NagiosObjectsTest {
                   vars.awa_except_offline = "db-1"
                   check_interval = 1m
                   retry_interval = 30s
+                }
+                apply Dependency "awa-orders" to Host {
+                  parent_host_name = "awa-orders"
+                  ignore_soft_states = false
+                  assign where host.check_command == "awa-orders" && host.vars.awa_node
+                }
+                apply Dependency "awa-orders" to Service {
+                  parent_host_name = "awa-orders"
+                  ignore_soft_states = false
+                  assign where host.name == "awa-orders" && service.name == "awa"
                 }""", String.join("\n", ONE.icinga()));
+    }
+
+    @Test
+    void clusterCheckLeavesOutExactlyTheObjectsWithTheirOwnCheck() {
+        ClusterStatus status = Examples.addTo(cluster(List.of()));
+        List<JobStatus> jobs = Stream.concat(
+                        Stream.of("a;b", "Outer$Inner.run"),
+                        IntStream.range(0, 1_000).mapToObj(i -> "report-" + i))
+                .map(name -> JobStatus.COLUMNS.with(status.jobs().get(0), Map.of("name", name)))
+                .toList();
+
+        List<String> lines = NagiosObjects.of(status.with(Section.JOBS, jobs), List.of("db-1"))
+                .nagios();
+
+        String own = lines.stream()
+                .filter(line -> line.endsWith(" --dependent"))
+                .map(line -> line.replaceAll(".*!--(.*) (.*) --dependent", "$1:$2"))
+                .collect(Collectors.joining(","));
+        assertTrue(own.startsWith("package:db,service:shop,job:report-0,") && own.length() <= 6_000, own);
+        assertTrue(lines.contains("    check_command       awa-orders!db-1!--except " + own));
     }
 
     @Test

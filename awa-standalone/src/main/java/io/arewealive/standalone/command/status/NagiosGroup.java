@@ -31,12 +31,13 @@ public final class NagiosGroup extends Group {
 
     @Command(
             name = "config",
-            description = "Print configuration objects for the cluster and its permanent nodes.",
+            description =
+                    "Print configuration objects for the cluster, its permanent nodes, services, jobs and packages.",
             footer = {
                 "",
                 "The objects call check_awa with the SNMP settings in /etc/awa-snmp, a directory with an"
-                        + " snmp.conf; see docs/snmp.md. Repeat the command and reload the objects when the node"
-                        + " table has changed."
+                        + " snmp.conf; see docs/snmp.md. Repeat the command and reload the objects after you add"
+                        + " or remove any of them."
             })
     private static final class ConfigCommand extends ServerCommand {
 
