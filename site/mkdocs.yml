@@ -56,6 +56,7 @@ nav:
           - hooks.md
       - Monitor:
           - monitoring.md
+          - zabbix.md
           - receivers.md
           - alerts.md
           - services.md

@@ -1,7 +1,7 @@
-# For Zabbix 6.0 and newer, over its Java gateway and the JMX port of a server (awa.jmx.port) or an application (docs/monitoring.md).
+# For Zabbix 6.0 and newer, over its Java gateway and the JMX port of a server (awa.jmx.port) or an application (docs/zabbix.md).
 zabbix_export:
   version: '6.0'
-  date: '2026-12-29T00:00:00Z'
+  date: '2027-01-02T00:00:00Z'
   groups:
     - uuid: a571c0d144b14fd4a87a9d9b2aa9fcd6
       name: Templates/Applications
@@ -9,6 +9,7 @@ zabbix_export:
     - uuid: 846acf2238ac4d77ab09ca7505ce1e3a
       template: 'AWA by JMX'
       name: 'AWA by JMX'
+      tags: [{tag: class, value: software}, {tag: target, value: awa}]
       description: 'The status of an AWA cluster, as reported by one of its nodes. If you link it to several hosts of a cluster, see the macro AWA.PROBLEMS.'
       groups:
         - name: Templates/Applications
@@ -17,6 +18,7 @@ zabbix_export:
           name: 'AWA: alarms'
           type: JMX
           key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+          tags: [{tag: component, value: raw}]
           delay: 30s
           history: '0'
           trends: '0'
@@ -77,6 +79,7 @@ zabbix_export:
           name: 'AWA: alarm of another cluster'
           type: DEPENDENT
           key: awa.expected.alarm
+          tags: [{tag: component, value: cluster}]
           delay: '0'
           history: 7d
           trends: '0'
@@ -95,13 +98,15 @@ zabbix_export:
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'count(/AWA by JMX/awa.expected.alarm,#2,"ne","ok")=0'
               name: 'AWA: another cluster answers'
-              event_name: 'AWA: {ITEM.VALUE}'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
               priority: HIGH
+              tags: [{tag: scope, value: notice}]
               description: 'The cluster of the macro AWA.CLUSTER is not monitored. Check the address and the port of this host.'
         - uuid: 30d06434899b41059170c8f67a9b36b2
           name: 'AWA: warnings and critical problems'
           type: DEPENDENT
           key: awa.problem.count
+          tags: [{tag: component, value: cluster}]
           delay: '0'
           preprocessing:
             - type: REGEX
@@ -114,11 +119,14 @@ zabbix_export:
             - uuid: d2477cec10b24efbbbf7e52305363228
               expression: 'nodata(/AWA by JMX/awa.problem.count,3m)=1 and "{$AWA.PROBLEMS}"<>"own"'
               name: 'AWA: the JMX port does not answer'
+              opdata: 'Problems at the last answer: {ITEM.LASTVALUE1}'
               priority: WARNING
+              tags: [{tag: scope, value: availability}]
         - uuid: bc426da1295b4e6cac107983b36e3cc6
           name: 'AWA: nodes in this process'
           type: JMX
           key: 'jmx.get[beans,"io.arewealive:type=Cluster,*"]'
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
           username: '{$AWA.JMX.USER}'
@@ -132,7 +140,9 @@ zabbix_export:
             - uuid: 0c5f1f4410f04aeea02e9cb53bbb6811
               expression: 'count(/AWA by JMX/jmx.get[beans,"io.arewealive:type=Cluster,*"],#6,"eq","0")=6 and "{$AWA.PROBLEMS}"<>"own"'
               name: 'AWA: the JVM answers, but AWA does not run in it'
+              opdata: 'AWA nodes in the JVM: {ITEM.LASTVALUE1}'
               priority: WARNING
+              tags: [{tag: scope, value: availability}]
       discovery_rules:
         - uuid: 166b980adbab48e1abc2c60eddd03aa9
           name: 'AWA: codes of problems'
@@ -155,6 +165,7 @@ zabbix_export:
               name: 'Cluster {#CLUSTER} problem {#CODE}'
               type: DEPENDENT
               key: 'awa.problem[{#CLUSTER},{#CODE}]'
+              tags: [{tag: component, value: problem}, {tag: code, value: '{#CODE}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -173,18 +184,20 @@ zabbix_export:
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^warning")=0'
                   name: 'Cluster {#CLUSTER}: warning {#CODE}'
-                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'Cluster {#CLUSTER}: warning {#CODE}{{ITEM.VALUE}.regsub("^\w+(.*?)(?: \[[a-z-]+\];.*)?$", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: WARNING
+                  tags: [{tag: scope, value: availability}]
                   description: 'The manual explains it: troubleshooting.md#{#CODE}'
                 - uuid: 05c9b23ebf4c41e08bd61b045a0195b5
                   expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^critical")=2'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by JMX/awa.problem[{#CLUSTER},{#CODE}],#2,"regexp","^critical")=0'
                   name: 'Cluster {#CLUSTER}: critical problem {#CODE}'
-                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'Cluster {#CLUSTER}: critical problem {#CODE}{{ITEM.VALUE}.regsub("^\w+(.*?)(?: \[[a-z-]+\];.*)?$", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: HIGH
+                  tags: [{tag: scope, value: availability}]
                   description: 'The manual explains it: troubleshooting.md#{#CODE}'
         - uuid: daba70a048524f349fb5ac9ee0e9518c
           name: 'AWA: jobs, packages and services'
@@ -207,6 +220,7 @@ zabbix_export:
               name: 'Cluster {#CLUSTER} alarm of {#SUBJECT}'
               type: DEPENDENT
               key: 'awa.subject.alarm[{#CLUSTER},{#SUBJECT}]'
+              tags: [{tag: component, value: problem}, {tag: subject, value: '{#SUBJECT}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -225,18 +239,20 @@ zabbix_export:
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^warning")=0'
                   name: 'Cluster {#CLUSTER}: warning of {#SUBJECT}'
-                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'Cluster {#CLUSTER}: warning of {#SUBJECT}{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: WARNING
+                  tags: [{tag: scope, value: availability}]
                   description: 'The manual explains the code in brackets: troubleshooting.md'
                 - uuid: 07417ae5a9304ae6aff51e4ab51f073f
                   expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^critical")=2'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by JMX/awa.subject.alarm[{#CLUSTER},{#SUBJECT}],#2,"regexp","^critical")=0'
                   name: 'Cluster {#CLUSTER}: critical problem of {#SUBJECT}'
-                  event_name: 'Cluster {#CLUSTER}: {ITEM.VALUE}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'Cluster {#CLUSTER}: critical problem of {#SUBJECT}{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: HIGH
+                  tags: [{tag: scope, value: availability}]
                   description: 'The manual explains the code in brackets: troubleshooting.md'
         - uuid: 5859e5c68887497092e3d17e91d088ed
           name: 'Clusters'
@@ -253,6 +269,7 @@ zabbix_export:
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: quorum'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Quorum]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
@@ -262,13 +279,11 @@ zabbix_export:
                 - type: BOOL_TO_DECIMAL
                   parameters:
                     - ''
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 61661a6584ef4ea88a27737ee098f290
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of the quorum'
               type: DEPENDENT
               key: 'awa.quorum.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              tags: [{tag: component, value: cluster}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -285,6 +300,7 @@ zabbix_export:
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: synced'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Synced]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
@@ -294,13 +310,11 @@ zabbix_export:
                 - type: BOOL_TO_DECIMAL
                   parameters:
                     - ''
-              tags:
-                - tag: component
-                  value: awa
             - uuid: fd40dcd45b584c8a80aeabd1601a337c
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of synchronization'
               type: DEPENDENT
               key: 'awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              tags: [{tag: component, value: cluster}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -317,6 +331,7 @@ zabbix_export:
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: leader'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Leader]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               value_type: CHAR
               trends: '0'
               delay: 10s
@@ -324,37 +339,31 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Name of the leader of the replicated log; empty if none is known.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: e8f2bdffb7bb447da9dbe38340de1079
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: table version'
               type: JMX
               key: 'jmx["{#JMXOBJ}",TableVersion]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Number of changes applied to the node table.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: f4098fa4b5ed4f1b89ec4f33306b892c
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: term'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Term]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Term of the replicated log; it increases with every election.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: feb2571c5c00434684d242ee1686699f
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: worst problem'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Severity]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               value_type: CHAR
               trends: '0'
               delay: 10s
@@ -362,61 +371,51 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'info, warning or critical.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 5fe5fc0644fa4470bf8b7f1ac03fa3d1
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes total'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesTotal]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: total.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: f77d470d1ef94e6ab2ebf04bc5d3f9c9
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes online'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesOnline]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: online.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 23d995b3748b4ba98d5ffc94b1a928ca
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes suspect'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesSuspect]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: suspect.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 07698838702e467b96ff7ae8e0d7cfd5
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes offline'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesOffline]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: offline.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: e717e30d2f30445b9d2f9fb9e450318d
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of offline nodes'
               type: DEPENDENT
               key: 'awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              tags: [{tag: component, value: cluster}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -433,18 +432,17 @@ zabbix_export:
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes left'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesLeft]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: left.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 8d11fa4751e6482fa8de62a9736e3853
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of stopped nodes'
               type: DEPENDENT
               key: 'awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}]'
+              tags: [{tag: component, value: cluster}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -461,46 +459,48 @@ zabbix_export:
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes unknown'
               type: JMX
               key: 'jmx["{#JMXOBJ}",NodesUnknown]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: unknown.'
-              tags:
-                - tag: component
-                  value: awa
           trigger_prototypes:
             - uuid: 673946a334e24424b3adc5fed2699379
               expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Quorum])=0 and count(/AWA by JMX/awa.quorum.alarm[{#JMXCLUSTER},{#JMXNODE}],#2,"ne","ok")=2'
               name: 'Cluster {#JMXCLUSTER}: no quorum, as {#JMXNODE} sees it'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE2}.regsub("(.*)", "\1")}'
               priority: DISASTER
+              tags: [{tag: scope, value: availability}]
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'find(/AWA by JMX/awa.quorum.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
-              opdata: '{ITEM.LASTVALUE2}'
               manual_close: 'YES'
             - uuid: 250a4da31a924ea086d81d342d7a00e3
               expression: 'max(/AWA by JMX/jmx["{#JMXOBJ}",Synced],2m)=0 and last(/AWA by JMX/awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}])<>"ok"'
               name: 'Cluster {#JMXCLUSTER}: {#JMXNODE} is not synced'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE2}.regsub("(.*)", "\1")}'
               priority: WARNING
+              tags: [{tag: scope, value: performance}]
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'find(/AWA by JMX/awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
-              opdata: '{ITEM.LASTVALUE2}'
               manual_close: 'YES'
             - uuid: 6097eba97ba54a53a367e48738ba3c35
-              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesOffline],30s)>0 and last(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}])<>"ok"'
+              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesOffline],30s)>0 and count(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}],#2,"ne","ok")=2'
               name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes offline, as {#JMXNODE} sees it'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE2}.regsub("(.*)", "\1")}'
               priority: HIGH
+              tags: [{tag: scope, value: availability}]
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'find(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
-              opdata: '{ITEM.LASTVALUE2}'
               manual_close: 'YES'
             - uuid: 077395aef1c4473eadd58e7c98cf6156
-              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesLeft],30s)>0 and last(/AWA by JMX/awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}])<>"ok"'
+              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesLeft],30s)>0 and count(/AWA by JMX/awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}],#2,"ne","ok")=2'
               name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes left, as {#JMXNODE} sees it'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE2}.regsub("(.*)", "\1")}'
               priority: WARNING
+              tags: [{tag: scope, value: availability}]
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'find(/AWA by JMX/awa.left.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
-              opdata: '{ITEM.LASTVALUE2}'
               manual_close: 'YES'
         - uuid: 89ca11b58b464d909790ddd9a553a363
           name: 'Nodes'
@@ -517,6 +517,7 @@ zabbix_export:
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: status'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Status]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
               value_type: CHAR
               trends: '0'
               delay: 10s
@@ -524,13 +525,11 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'online, suspect, offline, left or unknown.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 39aca4e1bfdc450dbe33a85f671ab6ed
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: alarm'
               type: DEPENDENT
               key: 'awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -547,6 +546,7 @@ zabbix_export:
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: reason'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Reason]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
               value_type: CHAR
               trends: '0'
               delay: 10s
@@ -554,13 +554,11 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Why it is in this state.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 3e1bcb2ae6c643a7b8a8c55b8190fbfa
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: latency'
               type: JMX
               key: 'jmx["{#JMXOBJ}",LatencyMillis]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
               value_type: FLOAT
               units: s
               delay: 10s
@@ -576,26 +574,22 @@ zabbix_export:
                 - type: MULTIPLIER
                   parameters:
                     - '0.001'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 1c5a26d0f47a437bac6012c03d9266ce
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: lag'
               type: JMX
               key: 'jmx["{#JMXOBJ}",Lag]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
               value_type: FLOAT
               delay: 10s
               jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Changes of the table that it is behind; -1 if not known.'
-              tags:
-                - tag: component
-                  value: awa
             - uuid: 93090fd422ab4a64988fe830c6f53721
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: uptime'
               type: JMX
               key: 'jmx["{#JMXOBJ}",UptimeSeconds]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
               value_type: FLOAT
               units: s
               delay: 10s
@@ -603,18 +597,53 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'How long its process has been up; -1 if not known.'
-              tags:
-                - tag: component
-                  value: awa
           trigger_prototypes:
             - uuid: ab9ea5682741432e8631541c1d5388a0
-              expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Status])="offline" and last(/AWA by JMX/awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}])<>"ok"'
+              expression: 'last(/AWA by JMX/jmx["{#JMXOBJ}",Status])="offline" and count(/AWA by JMX/awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}],#2,"ne","ok")=2'
               name: 'Node {#JMXNAME} is offline, as {#JMXNODE} sees it'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE2}.regsub("(.*)", "\1")}'
               priority: HIGH
+              tags: [{tag: scope, value: availability}]
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'find(/AWA by JMX/awa.node.alarm[{#JMXCLUSTER},{#JMXNODE},{#JMXNAME}],,"regexp","^(ok|unknown)$")=1'
-              opdata: '{ITEM.LASTVALUE2}'
               manual_close: 'YES'
+      dashboards:
+        - uuid: a81b8cebd57c46eb827b5d8761d61e8e
+          name: 'AWA cluster'
+          pages:
+            - widgets:
+                - type: ITEM
+                  name: 'Problems'
+                  x: '0'
+                  'y': '0'
+                  width: '6'
+                  height: '4'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.problem.count'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: GRAPH_PROTOTYPE
+                  name: 'Nodes online'
+                  x: '6'
+                  'y': '0'
+                  width: '18'
+                  height: '4'
+                  fields:
+                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by JMX', key: 'jmx["{#JMXOBJ}",NodesOnline]'}}
+                    - {type: INTEGER, name: source_type, value: '3'}
+                    - {type: INTEGER, name: columns, value: '1'}
+                - type: GRAPH_PROTOTYPE
+                  name: 'Latency'
+                  x: '0'
+                  'y': '4'
+                  width: '24'
+                  height: '4'
+                  fields:
+                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by JMX', key: 'jmx["{#JMXOBJ}",LatencyMillis]'}}
+                    - {type: INTEGER, name: source_type, value: '3'}
+                    - {type: INTEGER, name: columns, value: '3'}
+                    - {type: INTEGER, name: show_legend, value: '0'}
       macros:
         - macro: '{$AWA.CLUSTER}'
           description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'

@@ -1,8 +1,7 @@
-# Zabbix 6.0 and later: the cluster by SNMP. Give the first template to one host for each cluster, whose SNMP interface is an agent of AWA, and the second
-# one to a host for each other server (docs/monitoring.md).
+# Templates for Zabbix 6.0 and later. docs/zabbix.md explains how to link them to the servers of a cluster, or to a single host.
 zabbix_export:
   version: '6.0'
-  date: '2026-12-29T00:00:00Z'
+  date: '2027-01-02T00:00:00Z'
   groups:
     - uuid: a571c0d144b14fd4a87a9d9b2aa9fcd6
       name: Templates/Applications
@@ -10,6 +9,7 @@ zabbix_export:
     - uuid: 836b8431e63a40f18b41cd4fbdd4c6dc
       template: 'AWA by SNMP'
       name: 'AWA by SNMP'
+      tags: [{tag: class, value: software}, {tag: target, value: awa}]
       description: 'The status of an AWA cluster, as reported by any of its servers.'
       groups:
         - name: Templates/Applications
@@ -19,6 +19,7 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.1.0'
           key: awa.cluster.name
+          tags: [{tag: component, value: cluster}]
           delay: 5m
           trends: '0'
           value_type: CHAR
@@ -27,12 +28,14 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.2.0'
           key: awa.cluster.version
+          tags: [{tag: component, value: cluster}]
           delay: 30s
         - uuid: bcde8a85ce404362890d33b2996e77f7
           name: 'AWA: quorum'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.3.0'
           key: awa.cluster.quorum
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           description: 'Whether the viewer knows a leader that has a quorum.'
           valuemap:
@@ -42,6 +45,7 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.4.0'
           key: awa.cluster.leader
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           trends: '0'
           value_type: CHAR
@@ -50,6 +54,7 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.13.0'
           key: awa.cluster.master
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           trends: '0'
           value_type: CHAR
@@ -58,49 +63,58 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.6.0'
           key: awa.cluster.total
+          tags: [{tag: component, value: cluster}]
           delay: 30s
         - uuid: 29d25b2fef7849928fe3f683e3587163
           name: 'AWA: nodes online'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.7.0'
           key: awa.cluster.online
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           triggers:
             - uuid: 168782304693494186797b30ef0d7c42
-              expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+              expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
               name: 'AWA: no server answers'
+              opdata: 'Nodes online at the last answer: {ITEM.LASTVALUE1}'
               event_name: 'AWA: no server answers at the first address of {HOST.CONN}; the state of the cluster is unknown'
               priority: HIGH
+              tags: [{tag: scope, value: availability}]
               description: 'Zabbix asks only one address of a name. If other instances work, restart the one at that address, or remove it from the name.'
         - uuid: f08eee97d2ca4cad80ab944929ce37c2
           name: 'AWA: nodes suspect'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.8.0'
           key: awa.cluster.suspect
+          tags: [{tag: component, value: cluster}]
           delay: 30s
         - uuid: 60ddb7d6a367445a897a15d059223bdf
           name: 'AWA: nodes offline'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.9.0'
           key: awa.cluster.offline
+          tags: [{tag: component, value: cluster}]
           delay: 30s
         - uuid: c6489ec1ec0841d18362f1d20bb4f539
           name: 'AWA: nodes left'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.10.0'
           key: awa.cluster.left
+          tags: [{tag: component, value: cluster}]
           delay: 30s
         - uuid: f402ec306b704f30893acb539a9476e0
           name: 'AWA: nodes unknown'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.11.0'
           key: awa.cluster.unknown
+          tags: [{tag: component, value: cluster}]
           delay: 30s
         - uuid: 526389e983d4485582da12efaaf1be34
           name: 'AWA: synced'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.12.0'
           key: awa.cluster.synced
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           valuemap:
             name: 'AWA truth'
@@ -109,6 +123,7 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.15.0'
           key: awa.cluster.viewer
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           trends: '0'
           value_type: CHAR
@@ -117,18 +132,22 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.16.0'
           key: awa.cluster.age
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           units: 'ms'
           triggers:
             - uuid: ce34e18cd5714c19836736abb3631824
               expression: 'min(/AWA by SNMP/awa.cluster.age,2m)>10000'
               name: 'AWA: the queried server has old data'
+              opdata: 'Age: {ITEM.LASTVALUE1}'
               priority: WARNING
+              tags: [{tag: scope, value: performance}]
         - uuid: f67a0caaffa94e4a8e79ff78883a6cde
           name: 'AWA: severity'
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.17.0'
           key: awa.cluster.severity
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           valuemap:
             name: 'AWA severity'
@@ -137,6 +156,7 @@ zabbix_export:
           type: SNMP_AGENT
           snmp_oid: '{$AWA.ROOT}.1.1.18.0'
           key: awa.cluster.problem
+          tags: [{tag: component, value: cluster}]
           delay: 30s
           trends: '0'
           value_type: CHAR
@@ -157,8 +177,9 @@ zabbix_export:
         - uuid: 37fb4025508d4338904a79a693e36890
           name: 'AWA: alarms'
           type: SNMP_AGENT
-          snmp_oid: 'discovery[{#CODE},{$AWA.ROOT}.1.12.1.2,{#SEVERITY},{$AWA.ROOT}.1.12.1.3,{#SUBJECT},{$AWA.ROOT}.1.12.1.4,{#MESSAGE},{$AWA.ROOT}.1.12.1.5,{#REMEDY},{$AWA.ROOT}.1.12.1.6,{#KNOWN},{$AWA.ROOT}.1.13.1.2,{#QUORUM},{$AWA.ROOT}.1.1.3,{#SYNCED},{$AWA.ROOT}.1.1.12,{#CLUSTER},{$AWA.ROOT}.1.1.1]'
+          snmp_oid: 'discovery[{#CODE},{$AWA.ROOT}.1.12.1.2,{#SEVERITY},{$AWA.ROOT}.1.12.1.3,{#SUBJECT},{$AWA.ROOT}.1.12.1.4,{#MESSAGE},{$AWA.ROOT}.1.12.1.5,{#REMEDY},{$AWA.ROOT}.1.12.1.6,{#KNOWN},{$AWA.ROOT}.1.13.1.2,{#QUORUM},{$AWA.ROOT}.1.1.3,{#SYNCED},{$AWA.ROOT}.1.1.12,{#CLUSTER},{$AWA.ROOT}.1.1.1,{#VIEWER},{$AWA.ROOT}.1.1.15,{#AGE},{$AWA.ROOT}.1.1.16,{#MAINTENANCE},{$AWA.ROOT}.1.1.19]'
           key: awa.alarms
+          tags: [{tag: component, value: raw}]
           delay: 30s
           history: '0'
           trends: '0'
@@ -187,6 +208,20 @@ zabbix_export:
                     return code === 'service-down' && severity === 'critical' ? subject : 'code ' + code;
                   }
 
+                  function hash(text, limit) {
+                    return parseInt(sha256(text).slice(0, 8), 16) % limit;
+                  }
+
+                  // The server with the lowest rank reports. The digits are: cluster (4), fitness (1), server (6).
+                  function rankOf(cluster) {
+                    var fitness = 0;
+                    if (parseInt(cluster['{#MAINTENANCE}'], 10) > 0) fitness = 1;
+                    if (cluster['{#SYNCED}'] !== '1') fitness = 2;
+                    if (cluster['{#QUORUM}'] !== '1') fitness = 3;
+                    if (parseInt(cluster['{#AGE}'], 10) > 10000) fitness = 4;
+                    return hash(cluster['{#CLUSTER}'], 1e4) * 1e7 + fitness * 1e6 + hash(cluster['{#VIEWER}'], 1e6);
+                  }
+
                   var rows = JSON.parse(value), alarms = {}, codes = {}, causes = [], count = 0, inMaintenance = false;
                   var cluster = rows.filter(function (row) { return row['{#QUORUM}']; })[0];
                   if (!cluster) throw 'The agent has no objects of AWA. Check the macro AWA.ROOT.';
@@ -208,17 +243,211 @@ zabbix_export:
                     if (!alarms['code more-problems']) alarms['service *'] = 'ok';
                     alarms['*'] = 'ok';
                   }
+                  var remaining = parseInt(cluster['{#MAINTENANCE}'], 10);
+                  alarms.maintenance = remaining > 0 ? Math.round(Date.now() / 1000) + remaining : 0;
+                  alarms.rank = rankOf(cluster);
                   // Another cluster neither raises nor ends alarms.
                   var expected = '{$AWA.CLUSTER}', found = cluster['{#CLUSTER}'];
                   if (expected && found !== expected) alarms = {expected: 'the cluster ' + found + ' answers, not ' + expected};
                   else alarms.expected = 'ok';
                   alarms.count = String(count);
-                  alarms.codes = JSON.stringify(Object.keys(codes).sort().map(function (code) { return {'{#CODE}': code}; }));
+                  alarms.codes = JSON.stringify(Object.keys(codes).sort().map(function (code) {
+                    var isLocal = /^(alerts-not-recorded|node-failed|status-outdated)$/.test(code); // no other server learns of these
+                    return {'{#CODE}': code, '{#LOCAL}': isLocal ? 1 : 0};
+                  }));
                   return Object.keys(alarms).map(function (key) { return (key + '=' + alarms[key]).replace(/\s+/g, ' '); }).join('\n');
+        - uuid: 199b3094a1f749bb8639d4465d5438ce
+          name: 'AWA: rank as reporter'
+          type: DEPENDENT
+          key: awa.rank
+          tags: [{tag: component, value: polling}]
+          delay: '0'
+          history: 31d
+          trends: '0'
+          description: 'Of the hosts in AWA.GROUP that answer, the one with the lowest rank reports the problems of the cluster.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^rank=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+        - uuid: 0dd9d9d857a947779109c9384a6d7277
+          name: 'AWA: end of maintenance'
+          type: DEPENDENT
+          key: awa.maintenance.end
+          tags: [{tag: component, value: polling}]
+          delay: '0'
+          history: 31d
+          trends: '0'
+          units: unixtime
+          description: 'The end of the maintenance window in which this server was last seen; 0 if it had none.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^maintenance=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+        - uuid: 3d2cd140dbda45259e431d185c7ee3ef
+          name: 'AWA: in maintenance'
+          type: CALCULATED
+          key: awa.maintenance
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            last(//awa.maintenance.end)>now()
+          description: 'Also known while the server is down.'
+          valuemap:
+            name: 'AWA flag'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '0'
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+        - uuid: d0a6b7314b06449f9a4baec8e24cc61c
+          name: 'AWA: deduplication'
+          type: CALCULATED
+          key: awa.grouped
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            "{$AWA.GROUP}"<>"" and
+            max(last_foreach(/*/awa.rank?[group="{$AWA.GROUP}"]))-min(last_foreach(/*/awa.rank?[group="{$AWA.GROUP}"]))<5000000
+          description: 'Whether AWA.GROUP names a host group with the servers of exactly one cluster. Otherwise every host reports every problem.'
+          valuemap:
+            name: 'AWA flag'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '0'
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+        - uuid: 58eae90234144f7a82f63e8d10e01e71
+          name: 'AWA: reports cluster problems'
+          type: CALCULATED
+          key: awa.reporter
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            last(//awa.grouped)=0 or
+            (last(//awa.rank.recent)<999999999999 and last(//awa.rank.recent)<=last(//awa.rank.lowest))
+          description: 'Whether this host raises new events for cluster problems. In case of doubt, it does.'
+          valuemap:
+            name: 'AWA flag'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '1'
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+        - uuid: a1012cfa863349b3be81d7d9c521b8c5
+          name: 'AWA: meaning of missing data'
+          type: CALCULATED
+          key: awa.silence
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            (last(//awa.grouped)=0)
+            +2*(last(//awa.grouped)=1 and last(//awa.unpolled)=0 and last(//awa.rank.lowest)=999999999999
+                and last(//awa.rank)<=min(last_foreach(/*/awa.rank?[group="{$AWA.GROUP}"])))
+            +3*(last(//awa.grouped)=1 and last(//awa.unpolled)=1)
+          description: 'Selects the trigger that fires if this server does not answer.'
+          valuemap:
+            name: 'AWA missing data'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '1'
+        - uuid: d64ae1bb0ad44cff9c70cff3ce4bd007
+          name: 'AWA: lowest rank in the group'
+          type: CALCULATED
+          key: awa.rank.lowest
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            min(max_foreach(/*/awa.rank?[group="{$AWA.GROUP}"],80s))
+          description: '999999999999 if no server answers. A formula fails as a whole if one part has no data, so this is a separate item.'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '999999999999'
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+        - uuid: 8581d84d1e5e4d9b9bc71b7b5b33179f
+          name: 'AWA: online nodes that do not answer'
+          type: CALCULATED
+          key: awa.unpolled
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            max(max_foreach(/*/awa.cluster.online?[group="{$AWA.GROUP}"],80s))>count(max_foreach(/*/awa.rank?[group="{$AWA.GROUP}"],80s))
+          description: 'Whether more nodes are online than hosts of the group answer.'
+          valuemap:
+            name: 'AWA flag'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '0'
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+        - uuid: 08341e3610fa4d408d169563f8e73ab1
+          name: 'AWA: recent rank'
+          type: CALCULATED
+          key: awa.rank.recent
+          tags: [{tag: component, value: polling}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            max(//awa.rank,80s)
+          description: '999999999999 if this server does not answer. The period tolerates one missed poll.'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '999999999999'
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
         - uuid: 6c11a72f652640c6b1f8ea2544f95bdf
           name: 'AWA: alarm of another cluster'
           type: DEPENDENT
           key: awa.expected.alarm
+          tags: [{tag: component, value: cluster}]
           delay: '0'
           history: 7d
           trends: '0'
@@ -237,13 +466,15 @@ zabbix_export:
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'count(/AWA by SNMP/awa.expected.alarm,#2,"ne","ok")=0'
               name: 'AWA: another cluster answers'
-              event_name: 'AWA: {ITEM.VALUE}'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
               priority: HIGH
+              tags: [{tag: scope, value: notice}]
               description: 'The cluster of the macro AWA.CLUSTER is not monitored. Check the address and the port of this host.'
         - uuid: 2a675cd70e154fa282e9fe2e3dd7ea28
           name: 'AWA: warnings and critical problems'
           type: DEPENDENT
           key: awa.problem.count
+          tags: [{tag: component, value: cluster}]
           delay: '0'
           preprocessing:
             - type: REGEX
@@ -256,6 +487,7 @@ zabbix_export:
           name: 'AWA: alarm of the quorum'
           type: DEPENDENT
           key: 'awa.quorum.alarm'
+          tags: [{tag: component, value: cluster}]
           delay: '0'
           history: 7d
           trends: '0'
@@ -270,19 +502,21 @@ zabbix_export:
             key: 'awa.alarms'
           triggers:
             - uuid: a884fcd3d908434588d473d3b7972383
-              expression: 'count(/AWA by SNMP/awa.quorum.alarm,#2,"regexp","^(warning|critical)")=2'
+              expression: 'count(/AWA by SNMP/awa.quorum.alarm,#2,"regexp","^(warning|critical)")=2 and last(/AWA by SNMP/awa.reporter)=1'
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'count(/AWA by SNMP/awa.quorum.alarm,#2,"regexp","^(warning|critical)")=0'
               name: 'AWA: no quorum'
-              opdata: '{ITEM.LASTVALUE1}'
-              priority: HIGH
+              opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
+              priority: DISASTER
+              tags: [{tag: scope, value: availability}]
               dependencies:
                 - name: 'AWA: no server answers'
-                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
         - uuid: e26958eac9994401896e3f2590f07834
           name: 'AWA: notification awaNodeStatusChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.1|awaNodeStatusChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -291,6 +525,7 @@ zabbix_export:
           name: 'AWA: notification awaLeaderChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.2|awaLeaderChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -299,6 +534,7 @@ zabbix_export:
           name: 'AWA: notification awaMasterChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.3|awaMasterChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -307,6 +543,7 @@ zabbix_export:
           name: 'AWA: notification awaQuorumLost'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.4|awaQuorumLost)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -315,6 +552,7 @@ zabbix_export:
           name: 'AWA: notification awaQuorumRegained'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.5|awaQuorumRegained)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -323,6 +561,7 @@ zabbix_export:
           name: 'AWA: notification awaServiceStatusChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.6|awaServiceStatusChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -331,6 +570,7 @@ zabbix_export:
           name: 'AWA: notification awaPackageMoved'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.9|awaPackageMoved)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -339,6 +579,7 @@ zabbix_export:
           name: 'AWA: notification awaPackageFailed'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.10|awaPackageFailed)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -347,6 +588,7 @@ zabbix_export:
           name: 'AWA: notification awaJobFailed'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.11|awaJobFailed)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -355,6 +597,7 @@ zabbix_export:
           name: 'AWA: notification awaJobRecovered'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.12|awaJobRecovered)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -363,10 +606,38 @@ zabbix_export:
           name: 'AWA: notification awaNodeFenced'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.13|awaNodeFenced)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
           value_type: LOG
+        - uuid: a288293d3ff84f659907e04a9cc16e34
+          name: 'AWA: alert notifications'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset))([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
+          description: 'awaAlertRaised, awaAlertCleared and awaAlertsReset, as "STATE ID: MESSAGE". STATE is warning, critical, cleared or reset.'
+          preprocessing:
+            - type: JAVASCRIPT
+              parameters:
+                - |
+                  // Reads the formats of snmptrapd and of the trap handlers of Zabbix, with or without the MIB.
+                  function field(name, column) {
+                    var match = value.match('(?:' + name + '|\\.1\\.4\\.1\\.' + column + ')\\.\\d+\\s+(?:= |type=\\d+\\s+value=)?(?:(?:Hex-)?STRING: |INTEGER: )?'
+                      + '(?:"?((?:[0-9A-F]{2}\\s+){2,})|([^\\t\\n]*))');
+                    if (!match) return '';
+                    if (match[1]) return decodeURIComponent(match[1].replace(/\s/g, '').replace(/../g, '%$&'));
+                    return match[2].replace(/^"|"$/g, '').replace(/\\(["\\])/g, '$1');
+                  }
+                  var kind = value.match(/29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset)/)[0];
+                  var state = /3|critical/.test(field('awaEventSeverity', 5)) ? 'critical' : 'warning';
+                  if (/(15|Cleared)$/.test(kind)) state = 'cleared';
+                  if (/(16|Reset)$/.test(kind)) state = 'reset';
+                  return state + ' ' + field('awaEventAlert', 9) + ': ' + field('awaEventMessage', 7);
       discovery_rules:
         - uuid: fa6ea938461d475ebaf018d8866de96a
           name: 'AWA: codes of problems'
@@ -389,6 +660,7 @@ zabbix_export:
               name: 'AWA problem {#CODE}'
               type: DEPENDENT
               key: 'awa.problem[{#CODE}]'
+              tags: [{tag: component, value: problem}, {tag: code, value: '{#CODE}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -403,29 +675,31 @@ zabbix_export:
                 key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: 48461a4c077e425095c29ce28af383ae
-                  expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^warning")=2'
+                  expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^warning")=2 and (last(/AWA by SNMP/awa.reporter)=1 or {#LOCAL}=1)'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^warning")=0'
                   name: 'AWA: warning {#CODE}'
-                  event_name: 'AWA: {ITEM.VALUE}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: warning {#CODE}{{ITEM.VALUE}.regsub("^\w+(.*?)(?: \[[a-z-]+\];.*)?$", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: WARNING
+                  tags: [{tag: scope, value: availability}]
                   description: 'The manual explains it: troubleshooting.md#{#CODE}'
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
                 - uuid: aef62938182d4780a91bfba59aeb48f0
-                  expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^critical")=2'
+                  expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^critical")=2 and (last(/AWA by SNMP/awa.reporter)=1 or {#LOCAL}=1)'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.problem[{#CODE}],#2,"regexp","^critical")=0'
                   name: 'AWA: critical problem {#CODE}'
-                  event_name: 'AWA: {ITEM.VALUE}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: critical problem {#CODE}{{ITEM.VALUE}.regsub("^\w+(.*?)(?: \[[a-z-]+\];.*)?$", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: HIGH
+                  tags: [{tag: scope, value: availability}]
                   description: 'The manual explains it: troubleshooting.md#{#CODE}'
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
         - uuid: 5fc66986828e40398a2a8892b7885d4c
           name: 'AWA: nodes'
           type: SNMP_AGENT
@@ -439,6 +713,7 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.5.{#SNMPINDEX}'
               key: 'awa.node.status[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
               valuemap:
                 name: 'AWA node status'
@@ -446,6 +721,7 @@ zabbix_export:
               name: 'AWA {#NAME}: alarm'
               type: DEPENDENT
               key: 'awa.node.alarm[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -460,20 +736,23 @@ zabbix_export:
                 key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: 109eed044536429e8371b1c8eca5e2d2
-                  expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-(suspect|left)]")=2'
+                  expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-(suspect|left)]")=2 and last(/AWA by SNMP/awa.reporter)=1'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-(suspect|left)]")=0'
                   name: 'AWA: {#NAME} is suspect or has left'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: {#NAME} is suspect or has left{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: WARNING
+                  tags: [{tag: scope, value: availability}]
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
             - uuid: c1464fd6e16a43168fe5e10eb4102610
               name: 'AWA {#NAME}: role'
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.6.{#SNMPINDEX}'
               key: 'awa.node.role[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
               valuemap:
                 name: 'AWA node role'
@@ -482,12 +761,14 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.7.{#SNMPINDEX}'
               key: 'awa.node.version[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
             - uuid: 385083ac56d140ad8614a4b48310247e
               name: 'AWA {#NAME}: lag'
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.8.{#SNMPINDEX}'
               key: 'awa.node.lag[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
               units: 'changes'
             - uuid: ea3ca408264847878526df9e3ce3b60b
@@ -495,6 +776,7 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.9.{#SNMPINDEX}'
               key: 'awa.node.latency[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
               value_type: FLOAT
               units: 's'
@@ -507,6 +789,7 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.12.{#SNMPINDEX}'
               key: 'awa.node.uptime[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
               units: 'uptime'
             - uuid: 81865404f4114c8e8c0e640d2d1cd922
@@ -514,20 +797,22 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.2.1.13.{#SNMPINDEX}'
               key: 'awa.node.reason[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
               delay: 30s
               trends: '0'
               value_type: CHAR
           trigger_prototypes:
             - uuid: 4e4dc1fed7bd4b448feb49a35a0ca296
-              expression: 'find(/AWA by SNMP/awa.node.alarm[{#NAME}],,"like","node-offline]")=1 and last(/AWA by SNMP/awa.node.status[{#NAME}])=4'
+              expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-offline]")=2 and last(/AWA by SNMP/awa.reporter)=1'
               recovery_mode: RECOVERY_EXPRESSION
               recovery_expression: 'count(/AWA by SNMP/awa.node.alarm[{#NAME}],#2,"regexp","node-offline]")=0'
               name: 'AWA: {#NAME} is offline'
-              opdata: '{ITEM.LASTVALUE1}'
+              opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
               priority: HIGH
+              tags: [{tag: scope, value: availability}]
               dependencies:
                 - name: 'AWA: no server answers'
-                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                  expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
           graph_prototypes:
             - uuid: 67193a4bc641419e86e0c37bd4216046
               name: 'AWA {#NAME}: latency'
@@ -549,6 +834,7 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.6.1.3.{#SNMPINDEX}'
               key: 'awa.service.code[{#NAME}]'
+              tags: [{tag: component, value: service}, {tag: service, value: '{#NAME}'}]
               delay: 30s
               trends: '0'
               value_type: CHAR
@@ -556,6 +842,7 @@ zabbix_export:
               name: 'AWA service {#NAME}: alarm'
               type: DEPENDENT
               key: 'awa.service.alarm[{#NAME}]'
+              tags: [{tag: component, value: service}, {tag: service, value: '{#NAME}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -570,20 +857,23 @@ zabbix_export:
                 key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: 28a36c750b974399a64ec4b62e8383bf
-                  expression: 'count(/AWA by SNMP/awa.service.alarm[{#NAME}],#2,"regexp","^critical")=2'
+                  expression: 'count(/AWA by SNMP/awa.service.alarm[{#NAME}],#2,"regexp","^critical")=2 and last(/AWA by SNMP/awa.reporter)=1'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.service.alarm[{#NAME}],#2,"regexp","^critical")=0'
                   name: 'AWA: service {#NAME} does not run'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: service {#NAME} does not run{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: HIGH
+                  tags: [{tag: scope, value: availability}]
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
             - uuid: 4f2803cabad54c53a36103899bffd73e
               name: 'AWA service {#NAME}: state'
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.6.1.4.{#SNMPINDEX}'
               key: 'awa.service.state[{#NAME}]'
+              tags: [{tag: component, value: service}, {tag: service, value: '{#NAME}'}]
               delay: 30s
               trends: '0'
               value_type: CHAR
@@ -600,6 +890,7 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.9.1.3.{#SNMPINDEX}'
               key: 'awa.package.state[{#NAME}]'
+              tags: [{tag: component, value: package}, {tag: package, value: '{#NAME}'}]
               delay: 30s
               valuemap:
                 name: 'AWA package state'
@@ -607,6 +898,7 @@ zabbix_export:
               name: 'AWA package {#NAME}: alarm'
               type: DEPENDENT
               key: 'awa.package.alarm[{#NAME}]'
+              tags: [{tag: component, value: package}, {tag: package, value: '{#NAME}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -621,40 +913,47 @@ zabbix_export:
                 key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: e446b9b16aa045e98ab894436fd9d583
-                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-running]")=2'
+                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-running]")=2 and last(/AWA by SNMP/awa.reporter)=1'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-running]")=0'
                   name: 'AWA: no node runs package {#NAME}'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: no node runs package {#NAME}{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: HIGH
+                  tags: [{tag: scope, value: availability}]
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
                 - uuid: 1f84e2ff68814625bac8eae4d4103610
-                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-stopped]")=2'
+                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-stopped]")=2 and last(/AWA by SNMP/awa.reporter)=1'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-not-stopped]")=0'
                   name: 'AWA: package {#NAME} cannot be stopped'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: package {#NAME} cannot be stopped{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: HIGH
+                  tags: [{tag: scope, value: availability}]
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
                 - uuid: b8c114d9ffb740528d09b7d1daad4a08
-                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=2 and count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-failed]")>0'
+                  expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=2 and count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","package-failed]")>0 and last(/AWA by SNMP/awa.reporter)=1'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.package.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=0'
                   name: 'AWA: package {#NAME} is not well'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: package {#NAME} is not well{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: WARNING
+                  tags: [{tag: scope, value: availability}]
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
             - uuid: 8f644384f84f4e45bd6f47f2296b6bea
               name: 'AWA package {#NAME}: node'
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.9.1.4.{#SNMPINDEX}'
               key: 'awa.package.node[{#NAME}]'
+              tags: [{tag: component, value: package}, {tag: package, value: '{#NAME}'}]
               delay: 30s
               trends: '0'
               value_type: CHAR
@@ -671,6 +970,7 @@ zabbix_export:
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.11.1.3.{#SNMPINDEX}'
               key: 'awa.job.state[{#NAME}]'
+              tags: [{tag: component, value: job}, {tag: job, value: '{#NAME}'}]
               delay: 30s
               valuemap:
                 name: 'AWA job state'
@@ -678,6 +978,7 @@ zabbix_export:
               name: 'AWA job {#NAME}: alarm'
               type: DEPENDENT
               key: 'awa.job.alarm[{#NAME}]'
+              tags: [{tag: component, value: job}, {tag: job, value: '{#NAME}'}]
               delay: '0'
               history: 7d
               trends: '0'
@@ -692,29 +993,151 @@ zabbix_export:
                 key: 'awa.alarms'
               trigger_prototypes:
                 - uuid: 5bcec878ed514316b9e7ce33bf7635e2
-                  expression: 'count(/AWA by SNMP/awa.job.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=2'
+                  expression: 'count(/AWA by SNMP/awa.job.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=2 and last(/AWA by SNMP/awa.reporter)=1'
                   recovery_mode: RECOVERY_EXPRESSION
                   recovery_expression: 'count(/AWA by SNMP/awa.job.alarm[{#NAME}],#2,"regexp","^(warning|critical)")=0'
                   name: 'AWA: job {#NAME} has failed, is overdue or hangs'
-                  opdata: '{ITEM.LASTVALUE1}'
+                  event_name: 'AWA: job {#NAME} has failed, is overdue or hangs{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
                   priority: WARNING
+                  tags: [{tag: scope, value: availability}]
                   dependencies:
                     - name: 'AWA: no server answers'
-                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
             - uuid: 26a971d89f6e42ba8c694f2099f93307
               name: 'AWA job {#NAME}: time since the last success'
               type: SNMP_AGENT
               snmp_oid: '{$AWA.ROOT}.1.11.1.8.{#SNMPINDEX}'
               key: 'awa.job.success.age[{#NAME}]'
+              tags: [{tag: component, value: job}, {tag: job, value: '{#NAME}'}]
               delay: 1m
               units: s
       macros:
         - macro: '{$AWA.CLUSTER}'
           description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'
+        - macro: '{$AWA.GROUP}'
+          description: 'A host group that contains exactly the servers of this cluster. If it is set, only one of them reports each cluster problem.'
         - macro: '{$AWA.ROOT}'
           value: 1.3.6.1.4.1.8072.9999.9999.29537
           description: 'awa.snmp.root-oid of the servers'
+      dashboards:
+        - uuid: 12b9406179de409e917aea98ea7a042b
+          name: 'AWA cluster'
+          pages:
+            - widgets:
+                - type: ITEM
+                  name: 'Quorum'
+                  x: '0'
+                  'y': '0'
+                  width: '4'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.quorum'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Problems'
+                  x: '4'
+                  'y': '0'
+                  width: '4'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.problem.count'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Nodes online'
+                  x: '8'
+                  'y': '0'
+                  width: '4'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.online'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Nodes in total'
+                  x: '12'
+                  'y': '0'
+                  width: '4'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.total'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Leader'
+                  x: '16'
+                  'y': '0'
+                  width: '4'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.leader'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Reported by'
+                  x: '20'
+                  'y': '0'
+                  width: '4'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.viewer'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: PLAIN_TEXT
+                  name: 'Worst problem'
+                  x: '0'
+                  'y': '2'
+                  width: '24'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemids, value: {host: 'AWA by SNMP', key: 'awa.cluster.problem'}}
+                    - {type: INTEGER, name: show_lines, value: '1'}
+                - type: GRAPH_CLASSIC
+                  name: 'Nodes by state'
+                  x: '0'
+                  'y': '4'
+                  width: '24'
+                  height: '5'
+                  fields:
+                    - {type: GRAPH, name: graphid, value: {host: 'AWA by SNMP', name: 'AWA: nodes by state'}}
+                - type: GRAPH_PROTOTYPE
+                  name: 'Latency'
+                  x: '0'
+                  'y': '9'
+                  width: '24'
+                  height: '4'
+                  fields:
+                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.node.latency[{#NAME}]'}}
+                    - {type: INTEGER, name: source_type, value: '3'}
+                    - {type: INTEGER, name: columns, value: '3'}
+                    - {type: INTEGER, name: show_legend, value: '0'}
       valuemaps:
+        - uuid: 5236440694e44cd38481d0048927a8ed
+          name: 'AWA flag'
+          mappings:
+            - value: '0'
+              newvalue: 'no'
+            - value: '1'
+              newvalue: 'yes'
+        - uuid: 66920aac5116496486f6d8de8b353a55
+          name: 'AWA missing data'
+          mappings:
+            - value: '0'
+              newvalue: 'another host reports it'
+            - value: '1'
+              newvalue: 'cluster state unknown'
+            - value: '2'
+              newvalue: 'cluster unreachable'
+            - value: '3'
+              newvalue: 'SNMP failure'
         - uuid: e6523a7bca68458181a52a8f12a9e3f7
           name: 'AWA node role'
           mappings:
@@ -804,6 +1227,7 @@ zabbix_export:
     - uuid: 86a9a0f8f51f48adbf2e99214b98c987
       template: 'AWA notifications by SNMP'
       name: 'AWA notifications by SNMP'
+      tags: [{tag: class, value: software}, {tag: target, value: awa}]
       description: 'The notifications that a server of a cluster sends. Zabbix assigns them to the host whose SNMP interface has the address of the sender.'
       groups:
         - name: Templates/Applications
@@ -812,6 +1236,7 @@ zabbix_export:
           name: 'AWA: notification awaNodeStatusChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.1|awaNodeStatusChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -820,6 +1245,7 @@ zabbix_export:
           name: 'AWA: notification awaLeaderChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.2|awaLeaderChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -828,6 +1254,7 @@ zabbix_export:
           name: 'AWA: notification awaMasterChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.3|awaMasterChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -836,6 +1263,7 @@ zabbix_export:
           name: 'AWA: notification awaQuorumLost'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.4|awaQuorumLost)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -844,6 +1272,7 @@ zabbix_export:
           name: 'AWA: notification awaQuorumRegained'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.5|awaQuorumRegained)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -852,6 +1281,7 @@ zabbix_export:
           name: 'AWA: notification awaServiceStatusChanged'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.6|awaServiceStatusChanged)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -860,6 +1290,7 @@ zabbix_export:
           name: 'AWA: notification awaPackageMoved'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.9|awaPackageMoved)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -868,6 +1299,7 @@ zabbix_export:
           name: 'AWA: notification awaPackageFailed'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.10|awaPackageFailed)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -876,6 +1308,7 @@ zabbix_export:
           name: 'AWA: notification awaJobFailed'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.11|awaJobFailed)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -884,6 +1317,7 @@ zabbix_export:
           name: 'AWA: notification awaJobRecovered'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.12|awaJobRecovered)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
@@ -892,27 +1326,115 @@ zabbix_export:
           name: 'AWA: notification awaNodeFenced'
           type: SNMP_TRAP
           key: 'snmptrap["(29537\.0\.13|awaNodeFenced)([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
           delay: '0'
           history: 2w
           trends: '0'
           value_type: LOG
+        - uuid: a4bf39eec2924a1b89176105bcb78371
+          name: 'AWA: alert notifications'
+          type: SNMP_TRAP
+          key: 'snmptrap["(29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset))([^0-9.]|$)"]'
+          tags: [{tag: component, value: trap}]
+          delay: '0'
+          history: 2w
+          trends: '0'
+          value_type: LOG
+          description: 'awaAlertRaised, awaAlertCleared and awaAlertsReset, as "STATE ID: MESSAGE". STATE is warning, critical, cleared or reset.'
+          preprocessing:
+            - type: JAVASCRIPT
+              parameters:
+                - |
+                  // Reads the formats of snmptrapd and of the trap handlers of Zabbix, with or without the MIB.
+                  function field(name, column) {
+                    var match = value.match('(?:' + name + '|\\.1\\.4\\.1\\.' + column + ')\\.\\d+\\s+(?:= |type=\\d+\\s+value=)?(?:(?:Hex-)?STRING: |INTEGER: )?'
+                      + '(?:"?((?:[0-9A-F]{2}\\s+){2,})|([^\\t\\n]*))');
+                    if (!match) return '';
+                    if (match[1]) return decodeURIComponent(match[1].replace(/\s/g, '').replace(/../g, '%$&'));
+                    return match[2].replace(/^"|"$/g, '').replace(/\\(["\\])/g, '$1');
+                  }
+                  var kind = value.match(/29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset)/)[0];
+                  var state = /3|critical/.test(field('awaEventSeverity', 5)) ? 'critical' : 'warning';
+                  if (/(15|Cleared)$/.test(kind)) state = 'cleared';
+                  if (/(16|Reset)$/.test(kind)) state = 'reset';
+                  return state + ' ' + field('awaEventAlert', 9) + ': ' + field('awaEventMessage', 7);
+          triggers:
+            - uuid: 6161a7d2b48442d391ee5a35dec918d1
+              expression: 'find(/AWA notifications by SNMP/snmptrap["(29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset))([^0-9.]|$)"],,"regexp","^warning")=1 and {$AWA.TRAP.EVENTS}=1'
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA notifications by SNMP/snmptrap["(29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset))([^0-9.]|$)"],,"regexp","^cleared")=1'
+              correlation_mode: TAG_VALUE
+              correlation_tag: alert
+              name: 'AWA: warning alert'
+              event_name: 'AWA: {{ITEM.VALUE}.regsub(": (.*)", "\1")}'
+              opdata: 'Received as a trap'
+              type: MULTIPLE
+              manual_close: 'YES'
+              priority: WARNING
+              tags:
+                - {tag: alert, value: '{{ITEM.VALUE}.regsub(" ([^:]*)", "\1")}'}
+                - {tag: scope, value: availability}
+            - uuid: 3b632f56f6d14f7293958fd5af83b116
+              expression: 'find(/AWA notifications by SNMP/snmptrap["(29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset))([^0-9.]|$)"],,"regexp","^critical")=1 and {$AWA.TRAP.EVENTS}=1'
+              recovery_mode: RECOVERY_EXPRESSION
+              recovery_expression: 'find(/AWA notifications by SNMP/snmptrap["(29537\.0\.1[456]|awaAlert(Raised|Cleared|sReset))([^0-9.]|$)"],,"regexp","^cleared")=1'
+              correlation_mode: TAG_VALUE
+              correlation_tag: alert
+              name: 'AWA: critical alert'
+              event_name: 'AWA: {{ITEM.VALUE}.regsub(": (.*)", "\1")}'
+              opdata: 'Received as a trap'
+              type: MULTIPLE
+              manual_close: 'YES'
+              priority: HIGH
+              tags:
+                - {tag: alert, value: '{{ITEM.VALUE}.regsub(" ([^:]*)", "\1")}'}
+                - {tag: scope, value: availability}
+      macros:
+        - macro: '{$AWA.TRAP.EVENTS}'
+          value: '0'
+          description: '1 opens a problem for each awaAlertRaised. Keep 0 if Zabbix also polls the cluster, or you get each problem twice.'
   triggers:
+    - uuid: a181a603769c4f98ad927e7367c7aa51
+      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and count(/AWA by SNMP/awa.silence,#3,"eq","2")=3 and last(/AWA by SNMP/awa.maintenance)=0'
+      name: 'AWA: the whole cluster is unreachable'
+      opdata: 'Nodes online at the last answer: {ITEM.LASTVALUE1}'
+      priority: DISASTER
+      tags: [{tag: scope, value: availability}]
+      description: 'No server in the host group AWA.GROUP answers.'
+    - uuid: edc8245f45344c6db29c6b8e1d62e2a5
+      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and count(/AWA by SNMP/awa.silence,#3,"regexp","[12]")=3 and last(/AWA by SNMP/awa.maintenance)=1'
+      name: 'AWA: the cluster is unobserved during maintenance'
+      opdata: 'Nodes online at the last answer: {ITEM.LASTVALUE1}'
+      priority: WARNING
+      tags: [{tag: scope, value: notice}]
+      description: 'This server is in maintenance, and Zabbix reaches no other one. To avoid this, link the template to all servers, and set AWA.GROUP.'
+    - uuid: b33aed8f3134496783dc39f9a7c95783
+      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and min(/AWA by SNMP/awa.silence,3m)=3 and last(/AWA by SNMP/awa.maintenance)=0'
+      name: 'AWA: this server does not answer, but others do'
+      opdata: 'Nodes online at the last answer: {ITEM.LASTVALUE1}'
+      priority: WARNING
+      tags: [{tag: scope, value: availability}]
+      description: 'More nodes are online than Zabbix can poll. Check the SNMP settings and the firewall of this server.'
     - uuid: bb3da7b8c24c42e381c99e3e1d5973e3
       expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","3")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1)'
       name: 'AWA: the cluster has a critical problem'
+      opdata: 'Severity: {ITEM.LASTVALUE1}'
       priority: AVERAGE
+      tags: [{tag: scope, value: availability}]
       description: 'Raised only if the list of problems cannot be read. See the items "worst problem" and "alarms".'
       dependencies:
         - name: 'AWA: no server answers'
-          expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+          expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
     - uuid: dda7617c51e145ad8225e33553b41d7d
       expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","2")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1)'
       name: 'AWA: the cluster has a warning'
+      opdata: 'Severity: {ITEM.LASTVALUE1}'
       priority: WARNING
+      tags: [{tag: scope, value: availability}]
       description: 'Raised only if the list of problems cannot be read. See the items "worst problem" and "alarms".'
       dependencies:
         - name: 'AWA: no server answers'
-          expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1'
+          expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
   graphs:
     - uuid: 7e92f32e28ae4c1e895f641ce9365b3b
       name: 'AWA: nodes by state'

@@ -104,12 +104,12 @@ class AgentIT {
             assertEquals(walk, bulk);
             List<OID> oids = oids(walk);
             assertEquals(oids.stream().sorted().distinct().toList(), oids);
-            // 18 scalars; 3 nodes with 13 columns, one of which is empty without maintenance, and some of which are
+            // 19 scalars; 3 nodes with 13 columns, one of which is empty without maintenance, and some of which are
             // empty for the unknown
             // node; 30 changes, 1 event, 1 leadership without a problem, 1 package, 1 service, 1 instance, 1 action, 1
             // check, 1 job, 1 problem, all codes
             assertEquals(
-                    18 + 3 * 12 - 5 + 30 * 9 + 10 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + ProblemCode.values().length,
+                    19 + 3 * 12 - 5 + 30 * 9 + 10 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + ProblemCode.values().length,
                     oids.size());
         }
     }

@@ -51,7 +51,7 @@ class ProxyIT {
                                 get(proxyPort, Mib.DEFAULT_ROOT + ".1.1.1.0").contains("demo"));
                 assertTrue(get(proxyPort, "1.3.6.1.2.1.1.1.0").contains("Linux"));
                 List<String> walked = walk(proxyPort);
-                int scalars = 18;
+                int scalars = 19;
                 int ofNodesAndOneChange = 3 * 12 - 5 + 9;
                 int ofTheLeadership = 6;
                 int ofThePackage = 9;

@@ -10,6 +10,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
 import io.arewealive.status.Severity;
 import io.arewealive.status.Summary;
+import java.time.Duration;
 import java.util.List;
 
 /** The parts of AWA-MIB other than its tables: conventions, scalars and notifications. */
@@ -90,7 +91,14 @@ final class Description {
                         Syntax.TEXT,
                         "",
                         "The most severe problem, as its subject and message; empty if there is none.",
-                        Description::mostSevereProblem));
+                        Description::mostSevereProblem),
+                Leaf.of(
+                        19,
+                        "awaClusterViewerMaintenance",
+                        Syntax.GAUGE,
+                        "seconds",
+                        "The remaining time of the maintenance window of the reporting node; 0 if it has none.",
+                        Description::remainingMaintenance));
     }
 
     static List<Table<?>> tables() {
@@ -210,6 +218,16 @@ final class Description {
 
     private static Column<View> summary(String name) {
         return Summary.COLUMNS.column(name).within(View::summary);
+    }
+
+    private static long remainingMaintenance(View view) {
+        return view.status().nodes().stream()
+                .filter(node -> node.id().equals(view.status().viewerId()))
+                .flatMap(node -> node.maintenance().stream())
+                .mapToLong(
+                        window -> Duration.between(view.asked(), window.until()).toSeconds())
+                .findAny()
+                .orElse(0);
     }
 
     private static String mostSevereProblem(View view) {

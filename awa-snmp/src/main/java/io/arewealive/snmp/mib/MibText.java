@@ -37,6 +37,7 @@ public final class MibText {
 
     /** Newest first. RFC 2578, section 10: each change adds a revision, and none is removed. */
     private static final List<Map.Entry<String, String>> REVISIONS = List.of(
+            Map.entry("202701020000Z", "Adds the maintenance window of the reporting node."),
             Map.entry("202612310000Z", "Adds the general notifications of alerts."),
             Map.entry("202612290000Z", "Adds the codes of problems."),
             Map.entry("202612280000Z", "The cluster, its nodes, leaderships, packages, services, changes and events."),
@@ -46,6 +47,7 @@ public final class MibText {
     /** RFC 2580, section 7: a released group or compliance statement gains no member. New objects need a new one of each. */
     private static final Set<String> LATER_GROUPS = Set.of("awaCodeGroup");
 
+    private static final List<String> MAINTENANCE_OBJECTS = List.of("awaClusterViewerMaintenance");
     private static final List<String> ALERT_OBJECTS = List.of("awaEventAlert", "awaEventAlertCode", "awaEventRemedy");
     private static final List<String> ALERT_NOTIFICATIONS =
             List.of("awaAlertRaised", "awaAlertCleared", "awaAlertsReset");
@@ -228,7 +230,10 @@ public final class MibText {
                 "OBJECT-GROUP",
                 "awaClusterGroup",
                 "OBJECTS",
-                mib.cluster().stream().map(Leaf::name).toList(),
+                mib.cluster().stream()
+                        .map(Leaf::name)
+                        .filter(name -> !MAINTENANCE_OBJECTS.contains(name))
+                        .toList(),
                 "The cluster as a whole.",
                 1));
         for (Table<?> table : mib.tables()) {
@@ -268,6 +273,14 @@ public final class MibText {
                 "The general notifications of alerts.",
                 22));
         compliance("awaCompliance3", "The same, with alerts.", groups, 3);
+        groups.add(group(
+                "OBJECT-GROUP",
+                "awaMaintenanceGroup",
+                "OBJECTS",
+                MAINTENANCE_OBJECTS,
+                "The maintenance window of the reporting node.",
+                23));
+        compliance("awaCompliance4", "The same, with the maintenance window.", groups, 4);
     }
 
     private void compliance(String name, String description, List<String> groups, int number) {
