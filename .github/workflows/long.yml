@@ -39,7 +39,7 @@ jobs:
           - part: consoles
             packages: >-
               zabbix-server-pgsql zabbix-frontend-php zabbix-java-gateway php-cli php-pgsql php-mbstring php-xml php-gd php-bcmath
-              nagios4-core libpostgresql-jdbc-java libhikaricp-java
+              nagios4-core libpostgresql-jdbc-java libhikaricp-java icinga2-bin default-jdk visualvm xvfb fonts-dejavu-core
           - part: packages
             packages: debootstrap systemd-container rpm
           - part: patching

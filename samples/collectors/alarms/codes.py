@@ -29,14 +29,15 @@ def check_all(severity: str) -> None:
             text = "nodes left" if (kind, code) == ("JMX", "node-left") else code
             found = [name for name in names if re.search(rf"(?<![\w-]){text}(?![\w-])", name)]
             assert len(found) == 1, (kind, severity, code, found)
-        assert f'{severity}: insecure: Müller\'s "disk" is full [insecure]; mend it' in "\n".join(names), names
+        assert 'insecure: insecure: Müller\'s "disk" is full' in "\n".join(names), names
         assert not any("the cluster has" in name for name in names), names
         print(f"{kind}: one alarm for each code as {severity}")
 
 
 def check_second_host() -> None:
-    raised = set(re.findall(r"\[([\w-]+)\]", " ".join(zabbix.reports("second", "JMX"))))
+    raised = set(re.findall(r"warning ([\w-]+):", " ".join(zabbix.reports("second", "JMX"))))
     assert {"alerts-not-recorded", "leader-task-not-stopped"} <= raised, raised
+    assert not any("warning of" in name for name in zabbix.reports("second", "JMX"))
     assert not {"job-failed", "instance-lost", "service-down", "pool-exhausted"} & raised, raised
     print("a second JMX host adds what only its node may know")
 
@@ -71,6 +72,7 @@ show("two-jobs")
 for kind in TEMPLATES:
     assert len(open_problems(kind)) == 2, (kind, open_problems(kind))
 print("one alarm for each of two jobs with the same code")
+show("info")
 show("critical")
 check_all("critical")
 
@@ -97,7 +99,7 @@ macros = [zabbix.call("usermacro.create", {"hostid": zabbix.hosts["demo", kind],
 wait("an alarm for another cluster", lambda: all(open_problems(kind) for kind in TEMPLATES), 60)
 show("warning")
 for kind in TEMPLATES:
-    assert open_problems(kind) == ["AWA: the cluster demo answers, not shop"], (kind, open_problems(kind))
+    assert open_problems(kind) == ["AWA: another cluster answers"], (kind, open_problems(kind))
 print("one alarm for another cluster, and none for its problems")
 for macro in macros:
     zabbix.call("usermacro.update", {"hostmacroid": macro, "value": "demo"})

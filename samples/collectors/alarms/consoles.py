@@ -9,38 +9,41 @@ import time
 import urllib.parse
 import urllib.request
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any, Callable, Iterable
 
 from lab import DIST, JAVA, ROOT, Lab, Postgres, wait
+from nagios import Nagios
 
 RECOVERY = "recovery"
 TEMPLATES = {"SNMP": "share/zabbix/awa-snmp-6.0.yaml", "JMX": "share/jmx/zabbix-template.yaml"}
-PREVIOUS_RELEASE = "bd9d5501"
+PREVIOUS_RELEASE = "159dc12c"
 
 
 class Zabbix:
     """Has the templates of the previous release until they are upgraded."""
 
-    def __init__(self, lab: Lab, database: Postgres, cache_seconds: int = 60) -> None:
+    def __init__(self, lab: Lab, database: Postgres, cache_seconds: int = 60, *settings: str) -> None:
         for part in ("schema", "images", "data"):
             sql = gzip.decompress(Path(f"/usr/share/zabbix-server-pgsql/{part}.sql.gz").read_bytes())
             subprocess.run(["psql", "-q", f"postgresql://postgres@127.0.0.1:{database.port}"], input=sql, check=True)
-        shutil.copytree("/usr/share/zabbix", lab.work / "ui", ignore=shutil.ignore_patterns("conf", "locale", "assets"), ignore_dangling_symlinks=True)
+        shutil.copytree("/usr/share/zabbix", lab.work / "ui", ignore=shutil.ignore_patterns("conf", "locale"), ignore_dangling_symlinks=True)
         lab.write("ui/conf/maintenance.inc.php", "<?php")
         config = lab.write("ui/conf/zabbix.conf.php", f"""<?php
             $DB = ['TYPE' => 'POSTGRESQL', 'SERVER' => '127.0.0.1', 'PORT' => '{database.port}', 'DATABASE' => 'postgres', 'USER' => 'postgres'];""")
         reader = lab.work / "ui/include/classes/core/CConfigFile.php"
         reader.write_text(reader.read_text().replace("/etc/zabbix/zabbix.conf.php", str(config)))
-        lab.start("php", "php", "-S", "127.0.0.1:8099", "-t", "ui")
+        (lab.work / "en_US").symlink_to("/usr/lib/locale/C.utf8")  # the frontend insists on this locale
+        lab.start("php", "env", f"LOCPATH={lab.work}", "php", "-S", "127.0.0.1:8099", "-t", "ui")
         lab.start("gateway", *JAVA, "-Dzabbix.listenIP=127.0.0.1", "-jar", "/usr/sbin/zabbix-java-gateway.jar")
         wait("the frontend", lambda: "started" in (lab.work / "php.out").read_text())
         self.lab = lab
         self.server_config = lab.write("zabbix.conf", "\n".join([
             "LogType=console", f"PidFile={lab.work}/zabbix.pid", f"SocketDir={lab.work}", "AllowRoot=1", "DBHost=127.0.0.1",
             f"DBPort={database.port}", "DBName=postgres", "DBUser=postgres", "JavaGateway=127.0.0.1", "StartJavaPollers=3",
-            f"CacheUpdateFrequency={cache_seconds}"]))
+            f"CacheUpdateFrequency={cache_seconds}", "StartSNMPTrapper=1", f"SNMPTrapperFile={lab.write('traps', '')}", *settings]))
         self.hosts: dict[tuple[str, str], str] = {}
         self.auth = None
+        self.group_rule = "groups" if self.call("apiinfo.version", {}).startswith("6.0") else "template_groups"
         self.auth = self.call("user.login", {"username": "Admin", "password": "zabbix"})
         self.call("host.delete", [host["hostid"] for host in self.call("host.get", {})])
         for file in TEMPLATES.values():
@@ -55,20 +58,36 @@ class Zabbix:
 
     def load(self, source: str) -> None:
         rules = {kind: {"createMissing": True, "updateExisting": True}
-                 for kind in ("groups", "templates", "items", "triggers", "discoveryRules", "graphs", "valueMaps")}
+                 for kind in (self.group_rule, "templates", "items", "triggers", "discoveryRules", "graphs", "valueMaps", "templateDashboards")}
         self.call("configuration.import", {"format": "yaml", "source": source, "rules": rules})
 
-    def add(self, cluster: str) -> None:
+    def group(self, name: str) -> list[dict[str, str]]:
+        found = self.call("hostgroup.get", {"filter": {"name": name}, "output": ["groupid"]})
+        return found or [{"groupid": self.call("hostgroup.create", {"name": name})["groupids"][0]}]
+
+    def add(self, cluster: str, kinds: Iterable[str] = TEMPLATES, group: str = "AWA", macros: dict[str, str] | None = None) -> None:
         """Creates a host for each template."""
         interfaces: dict[str, dict[str, object]] = {"JMX": {"type": 4, "port": "7091"}, "SNMP": {"type": 2, "port": "1161", "details": {
             "version": 3, "bulk": 1, "securityname": "monitor", "securitylevel": 2,
             "authprotocol": 3, "authpassphrase": "look-at-me", "privprotocol": 1, "privpassphrase": "and-not-at-this"}}}
-        for kind, interface in interfaces.items():
+        for kind in kinds:
             self.hosts[cluster, kind] = self.call("host.create", {
-                "host": f"{cluster} by {kind}", "groups": self.call("hostgroup.get", {"limit": 1, "output": ["groupid"]}),
+                "host": f"{cluster} by {kind}", "groups": self.group(group),
                 "templates": self.call("template.get", {"filter": {"host": f"AWA by {kind}"}, "output": ["templateid"]}),
-                "macros": [{"macro": "{$AWA.JMX.PASSWORD}", "value": "unused"}],
-                "interfaces": [{"main": 1, "useip": 0, "ip": "", "dns": f"{cluster}.test", **interface}]})["hostids"][0]
+                "macros": [{"macro": f"{{$AWA.{name}}}", "value": value} for name, value in {"JMX.PASSWORD": "unused", **(macros or {})}.items()],
+                "interfaces": [{"main": 1, "useip": 0, "ip": "", "dns": f"{cluster}.test", **interfaces[kind]}]})["hostids"][0]
+
+    def receive_traps(self) -> None:
+        config = self.lab.write("snmptrapd.conf", "createUser monitor SHA-256 look-at-me AES and-not-at-this\nauthUser log monitor priv\n")
+        self.lab.start("snmptrapd", "env", f"SNMP_PERSISTENT_DIR={self.lab.work}/trapd", "/usr/sbin/snmptrapd", "-f", "-C", "-c", config, "-m", "", "-On",
+                       "-F", r"%h:%j:%k ZBXTRAP 127.0.0.1\n%v\n", "-A", "-Lf", "traps", "127.0.0.1:162")
+
+    def add_trap_host(self) -> None:
+        self.hosts["traps", "SNMP"] = self.call("host.create", {
+            "host": "traps", "groups": self.group("AWA"), "macros": [{"macro": "{$AWA.TRAP.EVENTS}", "value": "1"}],
+            "templates": self.call("template.get", {"filter": {"host": "AWA notifications by SNMP"}, "output": ["templateid"]}),
+            "interfaces": [{"type": 2, "main": 1, "useip": 1, "ip": "127.0.0.1", "dns": "", "port": "1161",
+                            "details": {"version": 2, "community": "unused"}}]})["hostids"][0]
 
     def upgrade_and_start(self, change: Callable[[str], str] = str) -> None:
         for file in TEMPLATES.values():
@@ -80,35 +99,24 @@ class Zabbix:
 
     def is_watching(self, cluster: str) -> bool:
         return all({item["lastvalue"] for item in self.items(cluster, kind, key)} == {"ok"}
-                   for kind in TEMPLATES for key in ("instance-lost]", "node.alarm[", ".alarm["))
+                   for kind in TEMPLATES if (cluster, kind) in self.hosts for key in ("instance-lost]", "node.alarm[", ".alarm["))
 
     def reports(self, cluster: str, kind: str) -> list[str]:
         events = self.call("event.get", {"hostids": self.hosts[cluster, kind], "sortfield": "eventid", "output": ["name", "value"]})
         return [event["name"] if event["value"] == "1" else RECOVERY for event in events]
 
 
-class Nagios:
+class DocumentedNagios(Nagios):
     """Has the objects of the manual."""
 
     def __init__(self, lab: Lab, clusters: list[str]) -> None:
-        snmp = lab.write("snmp/snmp.conf", "defSecurityName monitor\ndefAuthType SHA-256\ndefAuthPassphrase look-at-me\n"
-                         "defPrivType AES\ndefPrivPassphrase and-not-at-this\n").parent
         manual = re.findall(r"```\n(define command.*?)```", (ROOT / "docs/monitoring.md").read_text(), re.S)[0]
-        manual = manual.replace("/usr/lib/nagios/plugins", str(DIST / "bin")).replace("/etc/awa-snmp", str(snmp))
-        objects = [manual.replace("shop", name).replace("check-awa", f"check-{name}") for name in clusters]
-        objects += [f"define {kind} {{\nname generic-{kind}\nregister 0\n}}\n" for kind in ("host", "service")]
-        objects.append("define contact {\ncontact_name nobody\nhost_notification_commands none\nservice_notification_commands none\n}\n"
-                       "define command {\ncommand_name none\ncommand_line /bin/true\n}\n")
-        home = lab.write("nagios/objects", "".join(objects)).parent
-        files = ("log_file", "object_cache_file", "status_file", "command_file", "query_socket", "lock_file", "temp_file", "state_retention_file")
-        lab.start("nagios", "/usr/sbin/nagios4", lab.write("nagios/config", "".join(f"{file}={home}/{file}\n" for file in files)
-                  + f"cfg_file={home}/objects\ntemp_path={home}\ncheck_result_path={home}\nnagios_user=root\nnagios_group=root\nuse_syslog=0\n"))
-        self.log = home / "log_file"
+        super().__init__(lab, "".join(manual.replace("shop", name).replace("check-awa", f"check-{name}") for name in clusters))
 
     def reports(self, cluster: str) -> list[str]:
         """Lists the changes of hard states, about which Nagios notifies."""
         reports: list[str] = []
-        for state, text in re.findall(rf"ALERT: awa-{cluster};(?:AWA;)?(\w+);HARD;\d+;(.*)", self.log.read_text()):
+        for state, text in re.findall(rf"ALERT: awa-{cluster};(?:AWA;)?(\w+);HARD;\d+;(.*)", self.log()):
             if state not in ("OK", "UP"):
                 reports.append(text)
             elif reports:

@@ -6,7 +6,7 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from consoles import RECOVERY, Nagios, Prometheus, Zabbix
+from consoles import RECOVERY, DocumentedNagios, Prometheus, Zabbix
 from lab import Lab, Postgres, wait
 
 # Longer than the slowest console needs for an alarm.
@@ -114,7 +114,7 @@ names = [each.name for each in applications.values()]
 for each in names:
     zabbix.add(each)
 zabbix.upgrade_and_start()
-nagios, prometheus = Nagios(lab, names), Prometheus(lab)
+nagios, prometheus = DocumentedNagios(lab, names), Prometheus(lab)
 wait("Zabbix has discovered everything", lambda: all(map(zabbix.is_watching, names)), 400)
 with ThreadPoolExecutor(len(applications)) as threads:
     results = [threads.submit(scenario, application) for scenario, application in applications.items()]

@@ -33,7 +33,7 @@ class Lab:
 
     def write(self, name: str, text: str) -> Path:
         file = self.work / name
-        file.parent.mkdir(exist_ok=True)
+        file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text)
         return file
 

@@ -1,0 +1,135 @@
+"""Opens a server in the real JConsole and VisualVM, with the steps of docs/jmx.md: locally, and over TLS with both roles."""
+
+import html
+import os
+import re
+import shutil
+import signal
+import socket
+import subprocess
+
+import screenshots
+from cluster import AWA, Cluster
+from lab import Lab, wait
+
+ADDRESS = "127.0.1.1:7091"
+PASSWORD = "password-of-the-test"
+SECRET = "not-for-remote-clients"
+AGENT_PORT = 7999
+# A client that sees the process of the server would read its arguments locally.
+WITHOUT_LOCAL_PROCESSES = ["unshare", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
+                           'mount -t tmpfs -o mode=755 none /tmp/hsperfdata_root && "$@"', "sh"]
+
+
+class Gui:
+    def __init__(self, is_remote: bool, *command: str) -> None:
+        self.process = lab.start(command[0], "setsid", *(WITHOUT_LOCAL_PROCESSES if is_remote else []), command[0],
+                                 f"-J-javaagent:{lab.work}/agent.jar={AGENT_PORT}", "-J-XX:TieredStopAtLevel=1",
+                                 f"-J-Djavax.net.ssl.trustStore={lab.work}/awa-trust.p12", "-J-Djavax.net.ssl.trustStorePassword=changeit",
+                                 f"-J-Duser.home={lab.work}", *command[1:])
+
+    def __enter__(self) -> "Gui":
+        return self
+
+    def __exit__(self, *failure: object) -> None:
+        self.ask("screenshot", f"{lab.work}/last.png")
+        os.killpg(self.process.pid, signal.SIGKILL)
+        self.process.wait()
+
+    def ask(self, *words: str) -> str:
+        try:
+            with socket.create_connection(("127.0.0.1", AGENT_PORT), 60) as agent:
+                agent.sendall("\t".join(words).encode())
+                agent.shutdown(socket.SHUT_WR)
+                return agent.makefile().read()
+        except ConnectionError as error:
+            return str(error)
+
+    def text(self) -> str:
+        return " ".join(html.unescape(re.sub("<[^>]*>", " ", self.ask("text"))).split())
+
+    def do(self, *words: str) -> None:
+        wait(" ".join(words), lambda: self.ask(*words) == "done", 60, self.text)
+
+    def shows(self, pattern: str) -> None:
+        wait(pattern, lambda: re.search(pattern, self.text()), 60, self.text)
+        assert "Exception" not in self.text(), self.text()
+
+    def log_in(self, user: str, button: str) -> None:
+        self.do("type", "Username", user)
+        self.do("type", "Password", PASSWORD)
+        self.do("click", button)
+
+    def screenshot(self, name: str) -> None:
+        if screenshots.DIRECTORY:
+            self.do("screenshot", f"{screenshots.DIRECTORY}/{name}.png")
+
+
+def jconsole(user: str | None) -> None:
+    with Gui(bool(user), "jconsole", *([] if user else [pid])) as gui:
+        if user:
+            gui.do("click", "Remote Process")
+            gui.do("type", "Remote Process", ADDRESS)
+            gui.log_in(user, "Connect ")
+        else:
+            gui.do("click", "Insecure connection")
+        gui.do("maximize")
+        gui.shows(r"CPU Usage: \d")
+        gui.do("tab", "VM Summary")
+        gui.shows("Uptime.*VM arguments")
+        assert (SECRET in gui.text()) == (user is None), gui.text()
+        gui.do("tab", "MBeans")
+        for row in ("io.arewealive", "Health", "orders", "Attributes"):
+            gui.do("select", row)
+        gui.shows("HealthStatus=CRITICAL HealthSummary=2 of 3 nodes online, 1 problem: db-3")
+        gui.screenshot("jconsole")
+
+
+def visualvm(user: str | None) -> None:
+    home = lab.work / f"visualvm-{user}"
+    lab.write(f"{home}/config/Preferences/org/netbeans/modules/autoupdate.properties", "period=5\n")  # never check for updates
+    lab.write(f"{home}/var/license_accepted", "")
+    with Gui(bool(user), "visualvm", "--userdir", str(home), "--cachedir", f"{lab.work}/cache", "--nosplash", "-J-Dplugin.manager.check.updates=false",
+             *([] if user else ["--openpid", pid])) as gui:
+        if user:
+            gui.do("click", "Add &JMX Connection")
+            gui.do("type", "Connection", ADDRESS)
+            gui.do("click", "Use security credentials")
+            gui.log_in(user, "OK")
+            gui.do("open", f"{user}@{ADDRESS} (pid")
+        gui.shows("Host: .*JVM: OpenJDK")
+        assert (SECRET in gui.text()) == (user is None), gui.text()
+        gui.do("maximize")
+        gui.do("tab", "Monitor")
+        gui.shows(r"Uptime: \d.*CPU usage.*Used heap")
+        for _ in range(4):  # the charts are live
+            before = gui.text()
+            wait("an update", lambda: gui.text() != before, 30)
+        gui.screenshot("visualvm")
+    assert "SEVERE" not in (home / "var/log/messages.log").read_text(), home
+
+
+def run(*command: object) -> None:
+    subprocess.run([str(word) for word in command], cwd=lab.work, check=True, stdout=subprocess.DEVNULL)
+
+
+lab = Lab()
+run("mount", "--mkdir", "-t", "tmpfs", "-o", "mode=755", "none", "/tmp/hsperfdata_root")
+os.environ.update(DISPLAY=":77", AWA_JAVA_OPTS=f"-Dtoken={SECRET}")
+lab.start("xvfb", "Xvfb", ":77", "-screen", "0", "1200x640x24", "-nolock", "-nolisten", "unix", "-noreset")
+run("jar", "cfm", "agent.jar", lab.write("manifest", "Premain-Class: GuiAgent\n"), "-C", "classes", "GuiAgent.class")
+run(AWA, "init", "--cluster", "orders", "--dir", "keys", "--host", "127.0.1.1")
+cluster = Cluster(lab, 3, f"awa.security.keystore={lab.work}/keys", "awa.jmx.port=7091", "awa.jmx.bind={address}", "awa.jmx.host={address}",
+                  "awa.jmx.users.operator.role=operator", *(f"awa.jmx.users.{user}.password={PASSWORD}" for user in ("operator", "monitor")))
+run("keytool", "-importcert", "-noprompt", "-alias", "awa", "-file", lab.write("awa.pem", cluster.awa("keys", "certificate")),
+    "-keystore", "awa-trust.p12", "-storepass", "changeit")
+wait("three voters", lambda: len(re.findall("Online +voter", cluster.awa("status", check=False))) == 2)
+cluster.running.pop("db-3").kill()
+pid = str(cluster.running["db-1"].pid)
+for client in (visualvm, jconsole):
+    for role in (None, "monitor", "operator"):
+        client(role)
+        print(client.__name__, "works", f"as {role}" if role else "locally")
+warnings = re.findall("jmx refused.*", (lab.work / "db-1.out").read_text())
+assert not warnings, warnings
+shutil.rmtree(lab.work, ignore_errors=True)
