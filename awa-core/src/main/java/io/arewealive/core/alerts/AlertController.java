@@ -4,7 +4,7 @@ import static io.arewealive.core.alerts.AlertRecords.NODES;
 
 import io.arewealive.core.alerts.rules.AlertTracker;
 import io.arewealive.core.alerts.rules.AlertWriter;
-import io.arewealive.core.alerts.rules.Announcements;
+import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.Changes;
 import io.arewealive.core.alerts.rules.DirectAlerts;
 import io.arewealive.core.alerts.rules.NodeReports;
@@ -87,16 +87,18 @@ public final class AlertController {
         var now = new Observation(status.problems(), hold, context.nanos().getAsLong(), context.clusterTime());
         isOutdated = status.problems().stream().anyMatch(each -> each.code() == ProblemCode.STATUS_OUTDATED);
         direct.step(status, now, logEnd(snapshot));
-        currentRecords(snapshot)
-                .filter(any -> status.quorum())
-                .ifPresentOrElse(records -> track(records, status, now), () -> {
-                    ofCluster.cannotTell();
-                    ofNode.cannotStore(now);
-                });
+        Optional<RecordSnapshot> records = currentRecords(snapshot);
+if (records.isPresent() && status.quorum()) {
+storeOwnReports(records.get(), status, now);
+track(records.get(), status, now);
+} else {
+ofCluster.cannotTell();
+ofNode.cannotStore(now);
+}
         deliver();
     }
 
-    /** Sends to the receivers what they lack. */
+    /** Sends pending notifications. */
     public void deliver() {
         NodeSnapshot snapshot = context.snapshot().get();
         direct.noteQuorum(snapshot.status());
@@ -130,7 +132,7 @@ public final class AlertController {
         return DirectAlerts.logEnd(last, snapshot.log().status().applied());
     }
 
-    private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
+    private void storeOwnReports(RecordSnapshot records, ClusterStatus status, Observation now) {
         NodeReports stored = AlertRecords.ofNode(records, status.viewerId());
         var next = new NodeReports(
                 receivers.get().stream().map(Receiver::name).toList(), ofNode.step(now, stored.reports()));
@@ -138,18 +140,21 @@ public final class AlertController {
             String id = status.viewerId().toString();
             store.write(NODES.key(id), new Change(NODES.writeAt(records.revision(NODES, id), id, next)));
         }
-        // The reports of a node that is away remain, because nothing shows that its problems have ended.
+        }
+
+private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
+// The reports of an offline node remain, because nothing shows that its problems have ended.
         List<Report> held = status.nodes().stream()
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .toList();
         // The events are read last, so that they are no older than the problems.
-        var earlier = new Announcements(context.snapshot().get().clusterEvents());
+        var earlier = new EventCorrelator(context.snapshot().get().clusterEvents());
         var packages = new PackageAlarms(records, status, now);
         Changes changes = ofCluster.step(
                 now,
                 held,
                 AlertRecords.log(records).openReports(),
-                each -> earlier.contain(each) || packages.announces(each));
+                each -> earlier.hasFailureEvent(each) || packages.announces(each));
         if (AlertWriter.isViewer(status)) {
             write(records, status, earlier, changes, now);
         } else if (isLeaving) {
@@ -164,7 +169,7 @@ public final class AlertController {
     }
 
     private void write(
-            RecordSnapshot records, ClusterStatus status, Announcements earlier, Changes changes, Observation now) {
+            RecordSnapshot records, ClusterStatus status, EventCorrelator earlier, Changes changes, Observation now) {
         store.write(AlertRecords.HEAD.key(""), writes.next(records, status, earlier, changes, now));
     }
 }

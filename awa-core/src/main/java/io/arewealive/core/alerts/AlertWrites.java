@@ -6,7 +6,7 @@ import static io.arewealive.core.alerts.AlertRecords.POSITIONS;
 
 import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.AlertLog;
-import io.arewealive.core.alerts.rules.Announcements;
+import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.Changes;
 import io.arewealive.core.alerts.rules.Observation;
 import io.arewealive.core.alerts.rules.Position;
@@ -31,7 +31,7 @@ final class AlertWrites {
     /** Since when no node has had each receiver, by the key of its position. That survives a deployment that stops all instances first. */
     private Map<String, Long> unusedSinceNanos = new HashMap<>();
 
-    Change next(RecordSnapshot records, ClusterStatus status, Announcements earlier, Changes due, Observation now) {
+    Change next(RecordSnapshot records, ClusterStatus status, EventCorrelator earlier, Changes due, Observation now) {
         AlertLog log = AlertRecords.log(records);
         Changes changes = due.limitedTo(Command.MAX_EVENTS);
         AlertLog changed = log.with(changes, now.time());

@@ -30,7 +30,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** Sends to the receivers of this node what they lack, and stores their positions. Not thread-safe. */
+/** Sends pending notifications to the receivers of this node, and stores their positions. Not thread-safe. */
 final class Deliveries {
     private final ControllerContext context;
     private final AlertStore store;

@@ -9,9 +9,9 @@ import java.time.Duration;
  * @param source who knows these problems
  * @param hold how long one must last
  * @param mute what reduces one to information
- * @param topic which other events may have reported one
+ * @param events which other events may have reported one
  */
-public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
+public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily events) {
 
     /** Who knows a problem. */
     public enum Source {
@@ -65,41 +65,41 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
     /** Returns the policy of a code. */
     public static AlertPolicy of(ProblemCode code) {
         return switch (code) {
-            case NODE_FLAPPING, INSTANCE_LOST -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, Topic.NODE);
-            case NODE_OFFLINE -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NODE, Topic.NODE);
-            case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE, Mute.NEVER, Topic.JOB);
+            case NODE_FLAPPING, INSTANCE_LOST -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NODE);
+            case NODE_OFFLINE -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NODE, EventFamily.NODE);
+            case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE, Mute.NEVER, EventFamily.JOB);
             case JOB_LOST, JOB_OVERDUE, JOB_HANGING ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.JOB);
-            case JOB_UNREGISTERED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, Topic.JOB);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.JOB);
+            case JOB_UNREGISTERED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.JOB);
             case PACKAGE_NOT_STOPPED, PACKAGE_BLOCKED, PACKAGE_RUNS_TWICE ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.PACKAGE);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.PACKAGE);
             case PACKAGE_FAILED, PACKAGE_LINK_DOWN ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.PACKAGE, Topic.PACKAGE);
-            case PACKAGE_NOT_RUNNING -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NEVER, Topic.PACKAGE);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.PACKAGE, EventFamily.PACKAGE);
+            case PACKAGE_NOT_RUNNING -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NEVER, EventFamily.PACKAGE);
             case SERVICE_FLAPPING, SERVICE_RESTARTED ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.SERVICE);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, EventFamily.SERVICE);
             case SERVICE_DOWN, MACHINE_DOWN, CHECK_FAILED ->
-                new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.CAUSE, Topic.SERVICE);
-            case ACTION_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.ACTION);
-            case LOG_NOT_WRITABLE -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, Topic.LOCAL);
+                new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.CAUSE, EventFamily.SERVICE);
+            case ACTION_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.ACTION);
+            case LOG_NOT_WRITABLE -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
             case RECORD_UNREADABLE, LEADER_TASK_NOT_STOPPED, MORE_PROBLEMS, SEVERAL_MASTERS ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
             case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NONE);
             case LEADERSHIP_VACANT, PACKAGE_UNCONFIRMED, HANDLER_FAILED ->
-                new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.NONE);
             case TOO_FEW_INSTANCES, NODE_BEHIND, CLOCK_OFFSET, DETECTION_SLOWED, SERVICES_UNREACHABLE ->
-                new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NODE, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NODE, EventFamily.NONE);
             case ROLE_MISMATCH, REPLICA_DISCONNECTED ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, EventFamily.NONE);
             case SERVICE_SETTINGS_DIFFER, SERVICE_HOST_UNMATCHED ->
-                new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, Topic.NONE);
-            case HEAP_TOO_SMALL, INSECURE -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
-            case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, EventFamily.NONE);
+            case HEAP_TOO_SMALL, INSECURE -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, EventFamily.NONE);
+            case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, EventFamily.NONE);
             case HOOK_NOT_RUNNING, LOCK_ORPHANED, CHECK_UNMATCHED ->
-                new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, EventFamily.NONE);
             case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND, PACKAGE_CHANGE_PENDING ->
-                new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NEVER, Topic.NONE);
+                new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NEVER, EventFamily.NONE);
             case NODE_SUSPECT,
                     NODE_LEFT,
                     NODE_NEVER_HEARD,
@@ -112,9 +112,9 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
                     LONG_LEASE,
                     DATABASE_EXCLUDED,
                     SAME_NAME_CLUSTER,
-                    LOCAL_SERVER_DOWN -> new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NODE, Topic.NONE);
-            case NOT_ADMITTED, STORE_FAILED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, Topic.LOCAL);
-            case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, Topic.NONE);
+                    LOCAL_SERVER_DOWN -> new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NODE, EventFamily.NONE);
+            case NOT_ADMITTED, STORE_FAILED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
+            case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, EventFamily.NONE);
             case UNKNOWN,
                     STATUS_INCOMPLETE,
                     THREAD_FAILED,
@@ -139,20 +139,20 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, Topic topic) {
                     LEASE_LOST,
                     HOOK_FAILED,
                     FENCE_UNAVAILABLE,
-                    PACKAGE_NOT_RECORDED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, Topic.NONE);
+                    PACKAGE_NOT_RECORDED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, EventFamily.NONE);
             case NOT_JOINED,
                     FORMATION_WAITS,
                     MESSAGES_REFUSED,
                     DATABASE_BEHIND,
                     RECEIVER_FAILED,
-                    PACKAGE_ADDRESS_IMPAIRED -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.NODE, Topic.NONE);
-            case PACKAGE_UNUSABLE -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.PACKAGE, Topic.NONE);
-            case SCHEDULES_DIFFER -> new AlertPolicy(Source.NODE, Hold.DEPLOYMENT, Mute.NODE, Topic.NONE);
+                    PACKAGE_ADDRESS_IMPAIRED -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.NODE, EventFamily.NONE);
+            case PACKAGE_UNUSABLE -> new AlertPolicy(Source.NODE, Hold.RESTART, Mute.PACKAGE, EventFamily.NONE);
+            case SCHEDULES_DIFFER -> new AlertPolicy(Source.NODE, Hold.DEPLOYMENT, Mute.NODE, EventFamily.NONE);
             case TASKS_NOT_STARTED, TASK_SKIPPED, TASK_UNPROTECTED ->
-                new AlertPolicy(Source.NODE, Hold.QUIET_DEPLOYMENT, Mute.NODE, Topic.NONE);
+                new AlertPolicy(Source.NODE, Hold.QUIET_DEPLOYMENT, Mute.NODE, EventFamily.NONE);
             case NODE_FAILED, STATUS_OUTDATED, ALERTS_NOT_RECORDED ->
-                new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NEVER, Topic.NONE);
-            case NO_QUORUM -> new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NODE, Topic.NONE);
+                new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
+            case NO_QUORUM -> new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NODE, EventFamily.NONE);
         };
     }
 

@@ -2,7 +2,7 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.problems.AlertPolicy;
-import io.arewealive.core.problems.Topic;
+import io.arewealive.core.problems.EventFamily;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
@@ -34,12 +34,12 @@ public final class AlertEvents {
      *
      * @param jobs the present states of the jobs
      */
-    public static ClusterEventDraft of(Alert alert, Announcements earlier, List<JobStatus> jobs) {
-        Optional<String> announcedBy = earlier.of(alert);
+    public static ClusterEventDraft of(Alert alert, EventCorrelator earlier, List<JobStatus> jobs) {
+        Optional<String> announcedBy = earlier.typeOfEarlierEvent(alert);
         Problem problem = alert.report().problem();
         return SubjectKind.JOB
                 .nameIn(problem.subject())
-                .filter(any -> AlertPolicy.of(problem.code()).topic() == Topic.JOB && announcedBy.isEmpty())
+                .filter(any -> AlertPolicy.of(problem.code()).events() == EventFamily.JOB && announcedBy.isEmpty())
                 .map(job -> alert.isOpen() ? jobFailed(alert, job) : jobRecovered(alert, job, jobs))
                 .orElseGet(() -> general(alert, announcedBy));
     }

@@ -29,9 +29,6 @@ public final class AlertTracker {
     /** How long a problem must be absent before its alert is cleared. This also bridges the gap between two codes of one failure. */
     public static final Duration SETTLE = Duration.ofSeconds(5);
 
-    /** The event of a subject comes after the same hold, or not at all while a service starts or the node that probes it restarts. */
-    private static final Duration UNANNOUNCED = AlertPolicy.Hold.RESTART.with(Duration.ZERO);
-
     private static final Comparator<Report> MOST_SEVERE_FIRST = Comparator.comparing(Report::severity)
             .thenComparing(each -> AlertPolicy.isCause(each.problem().code()))
             .reversed();
@@ -39,15 +36,10 @@ public final class AlertTracker {
     private final Predicate<AlertPolicy> isResponsible;
     private final int maxOpen;
     private final Duration warmUp;
-    private Map<Level, Start> lasting = new HashMap<>();
+    private final HoldTimers holds = new HoldTimers();
     private Map<AlertKey, Long> absentSinceNanos = new HashMap<>();
     private OptionalLong startNanos = OptionalLong.empty();
     private OptionalLong observesSinceNanos = OptionalLong.empty();
-
-    /** A key that is reported with at least this severity. */
-    private record Level(AlertKey key, Severity severity) {}
-
-    private record Start(long nanos, Instant time) {}
 
     /**
      * Creates a tracker.
@@ -71,11 +63,11 @@ public final class AlertTracker {
     /**
      * Returns the changes that are due.
      *
-     * @param held what has outlasted its hold on the node that reports it
+     * @param held the problems of single nodes, which have already outlasted their hold there
      * @param open the open alerts
-     * @param isAnnounced whether the subject of a problem has alarmed by an event of its own
+     * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */
-    public Changes step(Observation now, List<Report> held, List<Report> open, Predicate<Report> isAnnounced) {
+    public Changes step(Observation now, List<Report> held, List<Report> open, Predicate<Report> hasOwnEvent) {
         startNanos = OptionalLong.of(startNanos.orElse(now.nanos()));
         observesSinceNanos = OptionalLong.of(observesSinceNanos.orElse(now.nanos()));
         List<Problem> own = now.problems().stream()
@@ -83,7 +75,7 @@ public final class AlertTracker {
                 .toList();
         Map<AlertKey, Report> openByKey = byKey(open.stream());
         Map<AlertKey, Report> due = byKey(Stream.concat(
-                outlasted(now, own, openByKey, isAnnounced).stream(),
+                holds.expired(now, own, openByKey.keySet(), hasOwnEvent).stream(),
                 held.stream().filter(each -> each.severity() != Severity.INFO)));
         Map<AlertKey, Problem> reported = new HashMap<>();
         Stream.concat(own.stream(), held.stream().map(Report::problem))
@@ -99,24 +91,28 @@ public final class AlertTracker {
             absentSinceNanos.remove(SUMMARY);
         });
         List<Report> raised = new ArrayList<>();
-        long observedNanos = now.nanos() - observesSinceNanos.getAsLong();
-        due.forEach((key, report) -> {
-            boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
-            if (hasHold && observedNanos < now.notifyHold().toNanos()) {
-                return;
-            }
-            Report former = openByKey.get(key);
-            if (former == null) {
-                raised.add(report);
-            } else if (report.severity().compareTo(former.severity()) > 0) {
-                cleared.put(key, EndReason.ESCALATED);
-                raised.add(report);
-            }
-        });
-        return new Changes(cleared, raised);
-    }
+for (Report report : due.values()) {
+if (isTooEarlyToJudge(report, now)) {
+continue;
+}
+Report former = openByKey.get(report.key());
+if (former == null) {
+raised.add(report);
+} else if (report.severity().compareTo(former.severity()) > 0) {
+cleared.put(report.key(), EndReason.ESCALATED);
+raised.add(report);
+}
+}
+return new Changes(cleared, raised);
+}
 
-    /** Returns the most severe report of each key, and the most severe keys first. */
+/** A node that has just regained the quorum still sees problems that are about to disappear. */
+private boolean isTooEarlyToJudge(Report report, Observation now) {
+boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
+return hasHold && now.nanos() - observesSinceNanos.getAsLong() < now.notifyHold().toNanos();
+}
+
+/** Returns the most severe report of each key, and the most severe keys first. */
     private static Map<AlertKey, Report> byKey(Stream<Report> reports) {
         Map<AlertKey, Report> byKey = new LinkedHashMap<>();
         reports.sorted(MOST_SEVERE_FIRST).forEach(each -> byKey.putIfAbsent(each.key(), each));
@@ -125,43 +121,6 @@ public final class AlertTracker {
 
     private static Problem moreSevere(Problem one, Problem other) {
         return other.severity().compareTo(one.severity()) > 0 ? other : one;
-    }
-
-    /** An open warning becomes critical only when that severity has outlasted the hold, too. */
-    private List<Report> outlasted(
-            Observation now, List<Problem> problems, Map<AlertKey, Report> open, Predicate<Report> isAnnounced) {
-        Map<Level, Start> next = new HashMap<>();
-        List<Report> due = new ArrayList<>();
-        Set<String> flapping = problems.stream()
-                .filter(each -> AlertPolicy.isFlapping(each.code()))
-                .map(Problem::subject)
-                .collect(Collectors.toSet());
-        for (Problem problem : problems) {
-            AlertPolicy.Hold hold = AlertPolicy.of(problem.code()).hold();
-            if (problem.severity() == Severity.INFO || hold == AlertPolicy.Hold.NEVER) {
-                continue;
-            }
-            AlertKey key = AlertKey.of(problem);
-            Start first = carryOver(new Level(key, Severity.WARNING), now, next);
-            Start ofSeverity = carryOver(new Level(key, problem.severity()), now, next);
-            Duration lasted = Duration.ofNanos(now.nanos() - (open.containsKey(key) ? ofSeverity : first).nanos());
-            Duration beyondHold = lasted.minus(hold.with(now.notifyHold()));
-            Report report = Report.of(problem, first.time());
-            boolean isDue = !beyondHold.isNegative()
-                    && (hold != AlertPolicy.Hold.ANNOUNCED
-                            || beyondHold.compareTo(UNANNOUNCED) >= 0
-                            || (!flapping.contains(problem.subject())
-                                    && (open.containsKey(key) || isAnnounced.test(report))));
-            if (isDue) {
-                due.add(report);
-            }
-        }
-        lasting = next;
-        return due;
-    }
-
-    private Start carryOver(Level level, Observation now, Map<Level, Start> next) {
-        return next.computeIfAbsent(level, same -> lasting.getOrDefault(level, new Start(now.nanos(), now.time())));
     }
 
     /** Removes the reports for which there is no room, and returns their summary. */
@@ -193,22 +152,24 @@ public final class AlertTracker {
         boolean isWarm = now.nanos() - startNanos.getAsLong() >= warmUp.toNanos();
         Map<AlertKey, Long> absent = new HashMap<>();
         Map<AlertKey, EndReason> ended = new LinkedHashMap<>();
-        open.forEach((key, alert) -> {
-            Problem rest = reported.get(key);
-            boolean persists = rest == null
-                    ? codes.stream()
-                            .anyMatch(code ->
-                                    AlertPolicy.hides(code, alert.problem().code()))
-                    : rest.severity() != Severity.INFO;
-            if (!persists) {
-                long sinceNanos = absentSinceNanos.getOrDefault(key, now.nanos());
-                absent.put(key, sinceNanos);
-                if (isWarm && now.nanos() - sinceNanos >= SETTLE.toNanos()) {
-                    ended.put(key, rest == null ? EndReason.ENDED : EndReason.ofInformation(rest.code()));
-                }
-            }
-        });
-        absentSinceNanos = absent;
+        for (Report alert : open.values()) {
+AlertKey key = alert.key();
+Problem rest = reported.get(key);
+boolean persists = rest == null ? mayBeHidden(alert, codes) : rest.severity() != Severity.INFO;
+if (persists) {
+continue;
+}
+long sinceNanos = absentSinceNanos.getOrDefault(key, now.nanos());
+absent.put(key, sinceNanos);
+if (isWarm && now.nanos() - sinceNanos >= SETTLE.toNanos()) {
+ended.put(key, rest == null ? EndReason.ENDED : EndReason.ofInformation(rest.code()));
+}
+}
+absentSinceNanos = absent;
         return ended;
     }
+
+private static boolean mayBeHidden(Report alert, List<ProblemCode> reported) {
+return reported.stream().anyMatch(code -> AlertPolicy.hides(code, alert.problem().code()));
+}
 }

@@ -83,7 +83,7 @@ public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot acti
     private Optional<String> causeOf(String key) {
         return records.state(key)
                 .flatMap(service ->
-                        AlertSuppression.findCause(key, service.info().host(), records, status, actions.now()));
+                        KnownCauses.findCause(key, service.info().host(), records, status, actions.now()));
     }
 
     private boolean isKnownToRun(String key) {

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.registry;
 
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
@@ -72,7 +73,7 @@ public final class ServiceSection {
                     node.host(),
                     node.state(),
                     node.maintenance().isPresent(),
-                    AlertSuppression.isLongStopped(node, now));
+                    Mutes.isLongStopped(KnownCauses.describe(node), now));
         }
     }
 
@@ -314,7 +315,7 @@ public final class ServiceSection {
                         : Optional.of(unmonitoredReason(key, status)),
                 isKnown && record.code() == StateCode.RUNNING && step.isEmpty()
                         ? Optional.empty()
-                        : AlertSuppression.findCause(key, info.host(), page, status, actions.now())
+                        : KnownCauses.findCause(key, info.host(), page, status, actions.now())
                                 .or(() -> Optional.of("its known cause has ended, and it has not been probed since")
                                         .filter(any -> isKnown
                                                 && step.isEmpty()
@@ -348,7 +349,7 @@ public final class ServiceSection {
      */
     private static Optional<StateCode> overridingState(
             String key, ServiceRecord record, RegistrySnapshot page, ActionsSnapshot actions) {
-        return AlertSuppression.runningAction(key, page)
+        return KnownCauses.runningAction(key, page)
                 .map(action -> action.order().type().stateWhileRunning())
                 .or(() -> record.code() != StateCode.RUNNING && isDelayed(key, record, actions)
                         ? Optional.of(StateCode.DELAYED)

@@ -94,7 +94,7 @@ final class UnreliableStates {
             Instant now) {
         return records.entrySet().stream()
                 .filter(each -> status.quorum() && selected.test(each.getValue()))
-                .filter(each -> AlertSuppression.findCause(
+                .filter(each -> KnownCauses.findCause(
                                 each.getKey(), each.getValue().info().host(), page, status, now)
                         .isEmpty())
                 .limit(ServiceProblems.MAX_PROBLEMS)

@@ -2,7 +2,7 @@ package io.arewealive.core.fleet.rules;
 
 import io.arewealive.core.consensus.state.Flapping;
 import io.arewealive.core.fleet.action.ActionType;
-import io.arewealive.core.fleet.registry.AlertSuppression;
+import io.arewealive.core.fleet.registry.KnownCauses;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Prober;
@@ -62,7 +62,7 @@ final class StateReports {
         boolean isSame = before.filter(known -> known.code() == found.code()).isPresent();
         Optional<String> cause = found.isHealthy()
                 ? Optional.empty()
-                : failedDependency.or(() -> AlertSuppression.findCause(
+                : failedDependency.or(() -> KnownCauses.findCause(
                         key, definition.info().host(), view.records(), view.status(), view.now()));
         boolean isSettled = isCauseSettled(isSame ? cause : RECENT_CAUSE, nanos);
         if (isSame && !isSettled && before.filter(ServiceRecord::suppressed).isPresent()) {

@@ -1,6 +1,6 @@
 package io.arewealive.core.fleet.rules;
 
-import io.arewealive.core.fleet.registry.AlertSuppression;
+import io.arewealive.core.fleet.registry.KnownCauses;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
@@ -159,7 +159,7 @@ public final class TargetController {
         }
         Optional<String> failedDependency = dependency
                 .filter(TargetController::hasFailed)
-                .map(any -> AlertSuppression.failedDependency(definition.info().cluster()));
+                .map(any -> KnownCauses.failedDependency(definition.info().cluster()));
         boolean wasBlocked = isRepairBlocked();
         awaitsEndOfPause = awaitsEndOfPause && isPausing(view);
         if (repairs.hasEvidence()) {

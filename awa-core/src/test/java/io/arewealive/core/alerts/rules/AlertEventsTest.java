@@ -47,7 +47,7 @@ class AlertEventsTest {
     private Event apply(Changes changes) {
         long last = log.last();
         log = log.with(changes, now);
-        var draft = AlertEvents.of(log.after(last).get(0), new Announcements(events), List.of());
+        var draft = AlertEvents.of(log.after(last).get(0), new EventCorrelator(events), List.of());
         var event = new Event(
                 EventStream.CLUSTER,
                 events.size() + 1,

@@ -3,7 +3,7 @@ package io.arewealive.core.failover.jobs;
 import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertTracker;
-import io.arewealive.core.alerts.rules.Announcements;
+import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.Observation;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Wording;
@@ -33,7 +33,7 @@ final class JobAlerts {
         long last = log.last();
         log = log.with(tracker.step(observation, List.of(), log.openReports(), any -> true), now);
         log.after(last).stream()
-                .map(alert -> AlertEvents.of(alert, new Announcements(List.of()), jobs.jobs()))
+                .map(alert -> AlertEvents.of(alert, new EventCorrelator(List.of()), jobs.jobs()))
                 .forEach(event -> states.add(
                         event.severity() == Severity.INFO
                                 ? "over"

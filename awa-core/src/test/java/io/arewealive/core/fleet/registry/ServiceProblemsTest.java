@@ -91,7 +91,7 @@ class ServiceProblemsTest {
         var cluster = new LocalCluster(1);
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(5), 1);
-        Optional<String> cause = AlertSuppression.findCause(
+        Optional<String> cause = KnownCauses.findCause(
                 order.key(), "", records, cluster.host(1).snapshot().status(), Instant.EPOCH);
         var service = new ServiceStatus(
                 "web",

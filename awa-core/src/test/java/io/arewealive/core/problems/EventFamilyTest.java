@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TopicTest {
+class EventFamilyTest {
 
     private static Event event(EventType type, Severity severity, String subject, Map<String, String> details) {
         return new Event(EventStream.CLUSTER, 1, Instant.EPOCH, type, severity, subject, "", details);
@@ -28,7 +28,7 @@ class TopicTest {
         "SERVICE, INSTANCE, instance 7",
         "ACTION, ACTION, action 7"
     })
-    void eventNeedsBothTheTypeAndTheNameOfTheSubject(Topic topic, EventType own, String subject) {
+    void eventNeedsBothTheTypeAndTheNameOfTheSubject(EventFamily topic, EventType own, String subject) {
         for (EventType type : EventType.values()) {
             assertEquals(
                     type == own, topic.isAbout(event(type, Severity.INFO, "7", Map.of("id", "7")), subject), type::id);
@@ -52,7 +52,7 @@ class TopicTest {
         "ACTION, INFO, over, false"
     })
     void onlyAnEventThatConsolesTakeForARecoveryEndsAWarning(
-            Topic topic, Severity severity, String details, boolean ends) {
+            EventFamily topic, Severity severity, String details, boolean ends) {
         Map<String, String> values = Stream.of(details.split(" ")).collect(Collectors.toMap(key -> key, key -> ""));
         assertEquals(ends, topic.reportsEnd(event(EventType.SERVICE, severity, "it", values), Severity.WARNING));
     }

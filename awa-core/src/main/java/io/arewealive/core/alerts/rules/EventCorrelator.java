@@ -1,7 +1,7 @@
 package io.arewealive.core.alerts.rules;
 
 import io.arewealive.core.problems.AlertPolicy;
-import io.arewealive.core.problems.Topic;
+import io.arewealive.core.problems.EventFamily;
 import io.arewealive.event.Event;
 import io.arewealive.internal.AlertDetails;
 import java.time.Duration;
@@ -10,42 +10,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out whether another event has already reported a transition, such as that of a node which is lost. Nobody is then alarmed again.
+ * Matches an alert to the event that has already reported the same change, so that listeners are not paged twice. For example, "db-3 is
+ * offline" is an event of its own, so the event of the alert that follows is only information. All versions must match events alike.
  *
  * @param events the latest cluster events
  */
-public record Announcements(List<Event> events) {
+public record EventCorrelator(List<Event> events) {
 
     /** How much later than its event a problem may be observed. */
     private static final Duration OBSERVATION_DELAY = Duration.ofSeconds(10);
 
-    /** Returns whether an event has alarmed for a problem. */
-    public boolean contain(Report report) {
-        return ofRaise(report).isPresent();
+    /** Returns whether a warning or critical event has reported this problem. */
+    public boolean hasFailureEvent(Report report) {
+        return failureEvent(report).isPresent();
     }
 
     /** Returns the type of the event that has reported the latest transition of an alert, if there is one. */
-    Optional<String> of(Alert alert) {
-        if (AlertPolicy.of(alert.report().problem().code()).topic() == Topic.LOCAL) {
+    Optional<String> typeOfEarlierEvent(Alert alert) {
+        if (AlertPolicy.of(alert.report().problem().code()).events() == EventFamily.LOCAL) {
             return Optional.of(AlertDetails.LOCAL);
         }
-        return (alert.isOpen() ? ofRaise(alert.report()) : ofEnd(alert))
+        return (alert.isOpen() ? failureEvent(alert.report()) : recoveryEvent(alert))
                 .map(event -> event.type().id());
     }
 
-    /** An alarm counts if it is about as recent as the problem, or if nothing has happened since. */
-    private Optional<Event> ofRaise(Report report) {
-        List<Event> about = about(report);
+    /** An event matches if it is about as recent as the problem, or if it is the latest event about the subject. */
+    private Optional<Event> failureEvent(Report report) {
+        List<Event> about = eventsAbout(report);
         Instant begin = report.since().minus(OBSERVATION_DELAY);
         for (int i = about.size() - 1; i >= 0; i--) {
             Event event = about.get(i);
-            if (i < about.size() - 1 && event.time().isBefore(begin)) {
+            boolean isLatest = i == about.size() - 1;
+if (!isLatest && event.time().isBefore(begin)) {
                 break;
             }
             Optional<AlertDetails> alert = AlertDetails.of(event);
             if (alert.filter(each -> each.code().equals(report.problem().code().word()))
                     .isPresent()) {
-                break; // earlier alarms belong to that alert
+                break; // earlier events belong to that alert
             }
             if (alert.isEmpty() && event.severity().compareTo(report.severity()) >= 0) {
                 return Optional.of(event);
@@ -55,10 +57,10 @@ public record Announcements(List<Event> events) {
     }
 
     /** An alert that was raised by the general event is also cleared by it. */
-    private Optional<Event> ofEnd(Alert alert) {
+    private Optional<Event> recoveryEvent(Alert alert) {
         boolean isRaisedSpecifically = false;
         Optional<Event> last = Optional.empty();
-        for (Event event : about(alert.report())) {
+        for (Event event : eventsAbout(alert.report())) {
             Optional<AlertDetails> details = AlertDetails.of(event);
             if (details.isEmpty()) {
                 last = Optional.of(event);
@@ -67,21 +69,21 @@ public record Announcements(List<Event> events) {
                 last = Optional.empty();
             }
         }
-        Topic topic = AlertPolicy.of(alert.report().problem().code()).topic();
+        EventFamily family = AlertPolicy.of(alert.report().problem().code()).events();
         return isRaisedSpecifically
-                ? last.filter(event -> topic.reportsEnd(event, alert.report().severity()))
+                ? last.filter(event -> family.reportsEnd(event, alert.report().severity()))
                 : Optional.empty();
     }
 
-    private List<Event> about(Report report) {
-        Topic topic = AlertPolicy.of(report.problem().code()).topic();
+    private List<Event> eventsAbout(Report report) {
+        EventFamily family = AlertPolicy.of(report.problem().code()).events();
         String subject = report.problem().subject();
-        return topic == Topic.NONE
+        return family == EventFamily.NONE
                 ? List.of()
                 : events.stream()
                         .filter(event -> AlertDetails.of(event)
                                 .map(alert -> alert.subject().equals(subject))
-                                .orElseGet(() -> topic.isAbout(event, subject)))
+                                .orElseGet(() -> family.isAbout(event, subject)))
                         .toList();
     }
 }

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AlertSuppressionTest {
+class KnownCausesTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -44,7 +44,7 @@ class AlertSuppressionTest {
                         state("db-2", ofOtherService, away.since())),
                 online);
 
-        Optional<String> cause = AlertSuppression.findCause(
+        Optional<String> cause = KnownCauses.findCause(
                 "service/web",
                 "db-2",
                 records,
@@ -69,7 +69,7 @@ class AlertSuppressionTest {
         RegistrySnapshot records =
                 records(Map.of("service/web", state(host, presence, away.since().minusSeconds(secondsBefore))), away);
 
-        Optional<String> cause = AlertSuppression.findCause(
+        Optional<String> cause = KnownCauses.findCause(
                 "service/web",
                 host,
                 records,

@@ -6,7 +6,7 @@ import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.Severity;
 
 /** The things that have events of their own beside those of alerts. Such an event may already have reported a problem, or its end. */
-public enum Topic {
+public enum EventFamily {
     NODE,
     /** Only a node of an earlier version publishes alarms for jobs. */
     JOB,

@@ -1,5 +1,9 @@
 package io.arewealive.core.fleet.registry;
 
+import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.problems.TargetFacts;
+import io.arewealive.core.problems.Mutes;
+import io.arewealive.core.problems.TargetFacts.HostNode;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.service.DesiredServiceState;
@@ -23,17 +27,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Determines why a problem of a service causes no alert. */
-public final class AlertSuppression {
-
-    private static final Duration REBOOT = Duration.ofMinutes(2);
-
-    /** A host that shuts down may stop its services this long before its node. */
-    private static final Duration SHUTDOWN = Duration.ofSeconds(10);
+/** Collects the facts that may explain the failure of a service, machine or check, and lets {@link Mutes} judge them. */
+public final class KnownCauses {
 
     private static final Set<Presence> ANSWERS = Set.of(Presence.SERVING, Presence.ANSWERING, Presence.REFUSED);
 
-    private AlertSuppression() {}
+    private KnownCauses() {}
 
     /**
      * Returns the first cause that explains the state of a service; empty if it should cause an alert.
@@ -43,25 +42,36 @@ public final class AlertSuppression {
      */
     public static Optional<String> findCause(
             String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
-        return intent(key, snapshot, now)
-                .or(() -> snapshot.desiredState(key)
-                        .acknowledgement()
-                        .filter(seen -> since(key, snapshot).equals(Optional.of(seen.since())))
-                        .map(seen -> "acknowledged by " + seen.by()))
-                .or(() -> Level.of(key) == Level.SERVICES ? instance(host, snapshot) : Optional.empty())
-                .or(() -> Level.of(key) == Level.CHECKS
-                        ? failedDependencyOf(key, snapshot).or(() -> ofRepairedService(key, snapshot, now))
-                        : Optional.empty())
-                .or(() -> Level.of(key) == Level.CHECKS
-                        ? status.nodes().stream()
-                                .filter(node ->
-                                        node.name().equals(LocalCheck.of(key).node()))
-                                .findFirst()
-                                .flatMap(node -> cause(node, key, snapshot))
-                        : node(key, host, snapshot, status, now).or(() -> probers(key, host, snapshot, status)));
-    }
+        return Mutes.causeOf(facts(key, host, snapshot, status, now), now);
+}
 
-    /** Returns why a target need not run now. */
+private static TargetFacts facts(String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
+boolean isCheck = Level.of(key) == Level.CHECKS;
+String checkedNode = isCheck ? LocalCheck.of(key).node() : "";
+return new TargetFacts(
+intent(key, snapshot, now),
+acknowledgement(key, snapshot),
+dependency(key, host, snapshot, now),
+nodes(status, node -> isCheck ? node.name().equals(checkedNode) : ServiceHosts.isOf(node, host)),
+nodes(status, node -> !isCheck && canProbe(node, key, snapshot)),
+ServiceHosts.isLoopback(host),
+snapshot.state(key).filter(record -> record.code() != StateCode.RUNNING && !record.suppressed()).map(ServiceRecord::since),
+() -> !isCheck && answers(host, snapshot, status));
+}
+
+private static Optional<String> acknowledgement(String key, RegistrySnapshot snapshot) {
+return snapshot.desiredState(key).acknowledgement().filter(seen -> since(key, snapshot).equals(Optional.of(seen.since()))).map(seen -> "acknowledged by " + seen.by());
+}
+
+private static Optional<String> dependency(String key, String host, RegistrySnapshot snapshot, Instant now) {
+return switch (Level.of(key)) {
+case SERVICES -> instance(host, snapshot);
+case CHECKS -> failedDependencyOf(key, snapshot).or(() -> ofRepairedService(key, snapshot, now));
+case INSTANCES -> Optional.empty();
+};
+}
+
+/** Returns why a target need not run now. */
     private static Optional<String> intent(String key, RegistrySnapshot snapshot, Instant now) {
         DesiredServiceState desired = snapshot.desiredState(key);
         return desired.maintenanceAt(now)
@@ -100,7 +110,7 @@ public final class AlertSuppression {
                 .filter(depends -> snapshot.state(new LocalCheck(depends, node).key())
                         .filter(other -> ServiceRecord.isFailedCheck(other.code()))
                         .isPresent())
-                .map(AlertSuppression::failedDependency);
+                .map(KnownCauses::failedDependency);
     }
 
     /** Returns the cause for checks that depend on a failed one. */
@@ -135,31 +145,15 @@ public final class AlertSuppression {
         return read.record().orElseThrow().code().text();
     }
 
-    /** Returns the cause if every node on the host is known to be away or in maintenance. */
-    private static Optional<String> node(
-            String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
-        List<NodeStatus> nodes = status.nodes().stream()
-                .filter(node -> ServiceHosts.isOf(node, host))
-                .toList();
-        List<String> causes = nodes.stream()
-                .flatMap(node -> cause(node, key, snapshot).stream())
-                .toList();
-        boolean isOnlyAwaStopped =
-                nodes.stream().anyMatch(node -> isLongStopped(node, now)) && answers(host, snapshot, status);
-        return causes.size() == nodes.size() && !isOnlyAwaStopped
-                ? causes.stream().findFirst()
-                : Optional.empty();
-    }
+    private static List<HostNode> nodes(ClusterStatus status, Predicate<NodeStatus> isSelected) {
+return status.nodes().stream().filter(isSelected).map(KnownCauses::describe).toList();
+}
 
-    /** Returns whether a node was stopped without maintenance, and for longer than the reboot of its host would explain. */
-    static boolean isLongStopped(NodeStatus node, Instant now) {
-        return node.maintenance().isEmpty()
-                && (node.state() == NodeState.LEFT
-                        ? node.since().plus(REBOOT).isBefore(now)
-                        : OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
-    }
+static HostNode describe(NodeStatus node) {
+return new HostNode(node, OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
+}
 
-    /** Returns whether an online node gets an answer from a service or machine on this host, even a refusal. */
+/** Returns whether an online node gets an answer from a service or machine on this host, even a refusal. */
     private static boolean answers(String host, RegistrySnapshot snapshot, ClusterStatus status) {
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE)
@@ -171,35 +165,8 @@ public final class AlertSuppression {
                 .anyMatch(record -> record.info().host().equalsIgnoreCase(host) && ANSWERS.contains(record.presence()));
     }
 
-    /** Returns the cause if all nodes that have a service are in maintenance and none probes it, or if it is local to nodes that are in maintenance or lost. */
-    private static Optional<String> probers(String key, String host, RegistrySnapshot snapshot, ClusterStatus status) {
-
-        List<NodeStatus> nodes = status.nodes().stream()
-                .filter(node -> Optional.ofNullable(
-                                snapshot.probers().get(node.id().toString()))
-                        .flatMap(StoredRecord::record)
-                        .filter(prober -> prober.services().contains(key))
-                        .isPresent())
-                .toList();
-        Predicate<NodeStatus> explains = node -> ServiceHosts.isLoopback(host)
-                ? node.maintenance().isPresent() || node.state() == NodeState.OFFLINE
-                : node.maintenance().isPresent() && node.state() != NodeState.ONLINE;
-        return nodes.stream().allMatch(explains)
-                ? nodes.stream().findFirst().flatMap(node -> cause(node, key, snapshot))
-                : Optional.empty();
-    }
-
-    /** The absence of a node explains no failure that has alarmed before it. That alert would otherwise be cleared without a recovery. */
-    private static Optional<String> cause(NodeStatus node, String key, RegistrySnapshot snapshot) {
-        if (node.maintenance().isPresent()) {
-            return Optional.of(node.name() + " is in maintenance");
-        }
-        boolean hasFailedBefore = snapshot.state(key)
-                .filter(record -> record.code() != StateCode.RUNNING && !record.suppressed())
-                .filter(record -> record.since().plus(SHUTDOWN).isBefore(node.since()))
-                .isPresent();
-        return hasFailedBefore || node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN
-                ? Optional.empty()
-                : Optional.of(node.state().describe(node.name()));
-    }
+    private static boolean canProbe(NodeStatus node, String key, RegistrySnapshot snapshot) {
+StoredRecord<Prober> stored = snapshot.probers().get(node.id().toString());
+return stored != null && stored.record().filter(prober -> prober.services().contains(key)).isPresent();
+}
 }
