@@ -4,6 +4,7 @@ import static io.arewealive.core.scenario.Daemon.DOWN;
 import static io.arewealive.core.scenario.Daemon.UP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.fleet.action.ActionEvents;
@@ -11,6 +12,7 @@ import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.records.RejectedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,6 +173,51 @@ class ReplicationTest {
         operator.switchTo("shop");
 
         assertEquals(SWITCH, cluster.takeCommands());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void switchAfterAManualFailoverCreatesNoSecondPrimary(int secondsLater) {
+        failOverByHand();
+        cluster.run(secondsLater);
+
+        operator.switchTo("b");
+        cluster.run(30);
+
+        assertEquals("", cluster.takeCommands());
+        assertEquals("1 demote a failed, 2 promote b waiting", operator.queue());
+    }
+
+    @Test
+    void rollingRestartAfterAManualFailoverNeedsASwitchToTheActualPrimary() {
+        failOverByHand();
+        cluster.run(60);
+
+        assertThrows(
+                RejectedException.class,
+                () -> operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT));
+        operator.switchTo("c");
+
+        assertEquals("n1 demote a, n3 promote c", cluster.takeCommands());
+    }
+
+    private void failOverByHand() {
+        Daemon c = new Daemon(cluster, "c", cluster.n3.host)
+                .withRole("slave", "shop")
+                .on(cluster.n3);
+        c.state = REPLICATING;
+        monitor();
+        a.state = REPLICATING;
+        c.state = PRIMARY;
+    }
+
+    @Test
+    void remedyOfADeadPrimaryWarnsAboutARestart() {
+        monitor();
+        a.state = DOWN;
+        cluster.run(15);
+
+        assertTrue(cluster.status().problems().get(0).remedy().contains("so switch to a replica"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Prober;
+import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ReplicationRecord;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
@@ -107,6 +108,17 @@ public record ActionsSnapshot(
     public boolean isServing(String key) {
         ServiceRecord record = states.get(key);
         return record != null && record.responds();
+    }
+
+    /** Returns the key of another service in the group of this master that runs as a primary, as after a manual failover. */
+    public Optional<String> otherPrimary(String master) {
+        return masterRules().group(master).stream()
+                .filter(key -> !key.equals(master)
+                        && isServing(key)
+                        && replication(key)
+                                .filter(found -> found.state() == Replication.PRIMARY)
+                                .isPresent())
+                .findFirst();
     }
 
     public ServiceHomes homes() {

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.action;
 
+import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Replication;
@@ -56,10 +57,21 @@ public record SuccessorCheck(
         if (found == null || (isFresh && found.state() == Replication.UNKNOWN)) {
             return withoutCheck(demotion, "the replication state of " + successor() + " is unknown");
         }
-        if (isFresh && found.state() == Replication.REPLICATING) {
-            return demotion;
-        }
+        boolean isReplicating = isFresh && found.state() == Replication.REPLICATING;
+        String otherPrimary = now.otherPrimary(action.order().key()).orElse(key);
         return new Step.Observe((primary, later) -> {
+            // After a manual failover, both follow a third service. The next probes of the group show which.
+            if (isReplica(primary) && (found.state() == Replication.REPLICATING || !otherPrimary.equals(key))) {
+                if (elapsed.compareTo(NEXT_PROBE_TIMEOUT) <= 0) {
+                    return again;
+                }
+                if (!otherPrimary.equals(key)) {
+                    return refuse("would be a second primary beside " + Level.nameIn(otherPrimary));
+                }
+            }
+            if (isReplicating) {
+                return demotion;
+            }
             if (isNoRunningPrimary(primary, now)) {
                 return withoutCheck(demotion, action.order().name() + " was not running as a primary");
             }
@@ -83,10 +95,14 @@ public record SuccessorCheck(
     /** No replica can sync from a primary that is dead, or that an earlier attempt has demoted. One failed probe does not prove its death. */
     private boolean isNoRunningPrimary(Observation primary, ActionsSnapshot now) {
         if (primary.serves()) {
-            return primary.replication().filter(Replication::isReplica).isPresent();
+            return isReplica(primary);
         }
         return primary.presence() != Presence.ANSWERING
                 && !now.isServing(action.order().key());
+    }
+
+    private static boolean isReplica(Observation found) {
+        return found.replication().filter(Replication::isReplica).isPresent();
     }
 
     private Step withoutCheck(Step demotion, String why) {

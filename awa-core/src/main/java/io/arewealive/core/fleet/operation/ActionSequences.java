@@ -7,6 +7,7 @@ import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.fleet.service.ReplicationRecord;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.records.RejectedException;
@@ -94,6 +95,7 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         List<ActionRequest> steps = new ArrayList<>();
         slaves.forEach(slave -> restart(slave, steps));
         services.stream().filter(ActionSequences::isMaster).forEach(master -> {
+            requireActualPrimary(master);
             List<ServiceStatus> candidates = selected.stream()
                     .filter(each -> !isMaster(each)
                             && each.kind().equals(master.kind())
@@ -106,6 +108,27 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
             restart(master, steps);
         });
         return steps;
+    }
+
+    /** The actual primary would be restarted first, as if it were a replica. */
+    private void requireActualPrimary(ServiceStatus master) {
+        String key = Level.SERVICES.key(master.name());
+        boolean runsAsReplica = actions.replication(key)
+                .filter(found -> found.state().isReplica())
+                .isPresent();
+        String actual = actions.otherPrimary(key).orElse(null);
+        if (!runsAsReplica
+                || actual == null
+                || actions.replication(actual)
+                        .filter(ReplicationRecord::isLasting)
+                        .isEmpty()) {
+            return;
+        }
+        String name = Level.nameIn(actual);
+        if (can(Level.SERVICES, ActionType.PROMOTE, name)) {
+            throw new RejectedException(
+                    name + " runs as the primary, but AWA expects " + master.name() + "; switch to " + name + " first");
+        }
     }
 
     /** A group that can change its roles expects a rolling restart to keep a master, and its slaves would copy one that has lost its data. */

@@ -93,7 +93,7 @@ public record ServiceOperations(OperationContext context) {
                 .successorAmong(selected.stream().filter(service -> !ActionSequences.isMaster(service)))
                 .orElseThrow(() -> new RejectedException("none of "
                         + selected.stream().map(ServiceStatus::name).collect(Collectors.joining(", "))
-                        + " is a running slave that can be promoted; set awa.services."
+                        + " is a running slave that can be promoted; name a slave, start it, and check awa.services."
                         + selected.get(0).name() + ".promote in the settings of a node"));
         ActionOperations.rejectIf(sequences.actions().masterRules().switchRefusal(Level.SERVICES.key(slave.name())));
         ServiceStatus master = context.status().get().sections().of(Section.SERVICES).stream()

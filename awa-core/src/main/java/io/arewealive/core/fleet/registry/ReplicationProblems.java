@@ -59,7 +59,7 @@ public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot acti
                 subject,
                 "it runs as a " + (found.state().isReplica() ? "replica" : "primary") + ", but its role in AWA is "
                         + found.role() + suffix,
-                "find out which service has the current data, and then correct the roles with demote and promote");
+                "find out which service has the current data; switch to it unless its role is master, and demote any other primary");
     }
 
     /** Returns why an abnormal state is expected now, and raises no alert. */
@@ -82,8 +82,7 @@ public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot acti
 
     private Optional<String> causeOf(String key) {
         return records.state(key)
-                .flatMap(service ->
-                        KnownCauses.findCause(key, service.info().host(), records, status, actions.now()));
+                .flatMap(service -> KnownCauses.findCause(key, service.info().host(), records, status, actions.now()));
     }
 
     private boolean isKnownToRun(String key) {

@@ -110,8 +110,16 @@ public final class ServiceProblems {
         return "repair the cause on "
                 + (ServiceHosts.isLoopback(service.host()) ? node : service.host() + ", where " + node + " probes it")
                 + (service.actions().contains(ActionType.RESTART.word())
-                        ? "; to restart it: " + wording.name(Remedies.restart(service.name()))
+                        ? restartHint(service) + wording.name(Remedies.restart(service.name()))
                         : "");
+    }
+
+    private static String restartHint(ServiceStatus service) {
+        boolean isSwitchable =
+                service.role().equals(ServiceInfo.MASTER) && service.actions().contains(ActionType.DEMOTE.word());
+        return isSwitchable
+                ? "; if it has lost data, a restart can erase that data on its replicas, so switch to a replica; otherwise: "
+                : "; to restart it: ";
     }
 
     private static String remedy(CheckStatus check, Wording wording) {

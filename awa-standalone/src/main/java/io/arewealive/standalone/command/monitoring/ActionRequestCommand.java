@@ -169,7 +169,10 @@ final class ActionRequestCommand extends ServerCommand {
                 wrong.forEach(each -> shell().say("awa: " + each.action() + " " + each.name() + " failed: "
                         + each.problem().orElse("") + "; run awa action retry " + each.id()
                         + " to retry it, or awa action cancel "
-                        + each.id() + " to remove it"));
+                        + each.id() + " to remove it"
+                        + (each.action().equals("demote")
+                                ? "; if you are sure that it is no longer a primary, run awa action forget " + each.id()
+                                : "")));
                 return Exit.FAILED;
             }
             Set<Long> left = mine.stream().map(ActionStatus::id).collect(Collectors.toSet());
