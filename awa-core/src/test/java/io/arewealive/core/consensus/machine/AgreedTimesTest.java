@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class AgreedTimesTest {
     /** A lost voter is replaced after one minute, possibly without any other command in the meantime. */
     @ParameterizedTest
     @ValueSource(ints = {0, 20, 40, 55})
+    @Tag("slow")
     void voterChangeEventHasTimeOfChange(int idleSeconds) {
         startThree();
         cluster.start(4, false);

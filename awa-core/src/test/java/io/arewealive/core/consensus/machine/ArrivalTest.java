@@ -89,6 +89,7 @@ class ArrivalTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 400, 900, 1_050})
     @Tag("A4")
+    @Tag("slow")
     void firstNodeThatLostItsDataBootstrapsNoSecondCluster(long millisUntilContact) {
         startThree();
         cluster.kill(1);

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Long timeouts do not depend on the wall clock, which administrators and time servers adjust. */
@@ -25,6 +26,7 @@ class ClockJumpTest {
     private final LocalCluster cluster = new LocalCluster(3);
 
     @Test
+    @Tag("slow")
     void ephemeralRowExpiresAfterTenMinutesDespiteClockJumps() {
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(2), 1);

@@ -61,6 +61,7 @@ class DatabaseDiscoveryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void clusterContinuesWhileTheDatabaseIsDown(boolean recover) {
         database.recover = recover;
         startThree();
@@ -100,6 +101,7 @@ class DatabaseDiscoveryTest {
 
     @ParameterizedTest
     @CsvSource({"1, 100", "2, 100", "3, 100", "1, 1500", "2, 1500", "3, 1500"})
+    @Tag("slow")
     void restartedNodeVotesAgainAtOnce(int restarted, long downMillis) {
         cluster.witness = Optional.of(new SimTieBreaker(1));
         startThree();
@@ -223,6 +225,7 @@ class DatabaseDiscoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void timeWithoutTheDatabaseDoesNotCountAsSilence() {
         startThree();
         IntStream.of(1, 2, 3).forEach(other -> cluster.cut(4, other));
@@ -254,6 +257,7 @@ class DatabaseDiscoveryTest {
     }
 
     @Test
+    @Tag("slow")
     void lostQuorumWaitsUntilRecoveryIsEnabled() {
         startThree();
         write(3, "key");

@@ -318,6 +318,7 @@ class DatabaseQuorumTest {
     }
 
     @Test
+    @Tag("slow")
     void tableStaysBounded() {
         form(2);
 
@@ -331,6 +332,7 @@ class DatabaseQuorumTest {
     /** The database loses the write, and only one of the two remaining voters has it. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
+    @Tag("slow")
     void voterWithLongerLogSucceedsWhenLeaderAndCommitsAreLostTogether(int behind) {
         form(3);
         var head = database.rows.get(LogCodec.HEAD);
@@ -457,6 +459,7 @@ class DatabaseQuorumTest {
     }
 
     @Test
+    @Tag("slow")
     void rollingUpdateChangesTheQuorumAndBack() {
         database.quorum = QuorumSetting.INSTANCES;
         form(3);

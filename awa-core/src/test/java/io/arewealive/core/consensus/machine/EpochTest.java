@@ -125,6 +125,7 @@ class EpochTest {
     }
 
     @Test
+    @Tag("slow")
     void survivorKeepsAcknowledgedEntriesNotKnownAsCommitted() {
         for (int seed = 1; seed <= 20; seed++) {
             cluster = new LocalCluster(seed);

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,6 +124,7 @@ class FullDiskTest {
     }
 
     @Test
+    @Tag("slow")
     void replacesVoterThatCannotWriteForOneMinute() {
         start(4);
         cluster.runUntil(

@@ -73,6 +73,7 @@ class KeepAliveTest {
     }
 
     @Test
+    @Tag("slow")
     void keepAlivesCauseNoMessagesForOtherVoters() {
         LeadershipHolder holder = start(3, 2);
         cluster.host(3).messageCount = 0;
@@ -102,6 +103,7 @@ class KeepAliveTest {
 
     @ParameterizedTest
     @CsvSource({"2,0,true", "2,150,true", "2,300,false", "4,0,false", "4,220,true"})
+    @Tag("slow")
     void leaseSurvivesTheLossOfTheRaftLeader(int node, int phaseMillis, boolean isKilled) {
         LeadershipHolder holder = start(4, node);
         run(holder, Duration.ofMillis(phaseMillis));
@@ -119,6 +121,7 @@ class KeepAliveTest {
     /** Counting from the election would add its duration to every takeover from a node that was the Raft leader, too. */
     @ParameterizedTest
     @CsvSource({"0,true", "0,false", "110,false", "230,true", "340,false"})
+    @Tag("slow")
     void leaseOfALostRaftLeaderIsCountedFromItsLoss(int phaseMillis, boolean isKilled) {
         LeadershipHolder holder = start(3, 1);
         run(holder, Duration.ofMillis(phaseMillis));
@@ -162,6 +165,7 @@ class KeepAliveTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
+    @Tag("slow")
     void revokedLeaseIsNotKeptAlive(int node) {
         LeadershipHolder holder = start(4, node);
 

@@ -63,6 +63,7 @@ class LockExpiryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 120})
+    @Tag("slow")
     void restartsDoNotProlongLockInLogOrSnapshot(int laterWrites) {
         lock(TIME);
         for (int i = 0; i < laterWrites; i++) {
@@ -87,6 +88,7 @@ class LockExpiryTest {
     }
 
     @Test
+    @Tag("slow")
     void renewedLockCountsFromItsRenewal() {
         long lease = lock(TIME);
         cluster.run(Duration.ofSeconds(20));
@@ -99,6 +101,7 @@ class LockExpiryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("slow")
     void oneCorrectClockPreventsEarlyEnd(int correct) {
         lock(TIME);
         cluster.clockMillis += HOUR_MILLIS;
@@ -132,6 +135,7 @@ class LockExpiryTest {
     }
 
     @Test
+    @Tag("slow")
     void leaseHasNoSecondKeyWhileANodeIsOlder() {
         cluster.host(2).protocol = Protocol.LOCK_ENDS - 1;
         cluster.run(Duration.ofSeconds(12));

@@ -57,6 +57,7 @@ class MembersTest {
     }
 
     @Test
+    @Tag("slow")
     void removedLeaderTransfersLeadershipAndStaysRemoved() {
         startNodes(4);
         awaitVoters(1, "n1", "n2", "n3");
@@ -83,6 +84,7 @@ class MembersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 8, 13, 21, 34, 55, 89, 144, 233, 377})
+    @Tag("slow")
     void crashDuringVoterChangeLeavesOldOrNewVoters(int millis) {
         startNodes(4);
         awaitVoters(1, "n1", "n2", "n3");

@@ -344,6 +344,7 @@ class NodeMachineTest {
 
     @Test
     @Tag("A8")
+    @Tag("slow")
     void isolatedNodeReceivesMissedEditsInOrder() {
         startThree();
         isolate(3);
@@ -597,6 +598,7 @@ class NodeMachineTest {
     }
 
     @Test
+    @Tag("slow")
     void newNodeReceivesNoEventsFromBeforeItJoined() {
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(2), 1);

@@ -43,6 +43,7 @@ class OverloadBackoffTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
+    @Tag("slow")
     void statusRequestDoesNotBypassTheSlowerDetection(int timeoutSeconds) {
         var cluster = new LargeCluster(9, 1);
         List.of(2, 3, 5, 6).forEach(node -> pause(cluster, node, 2));

@@ -39,6 +39,7 @@ class PowerOffTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("slow")
     void everyQuorumOfTheLastVotersContinues(int size) {
         orders(size).forEach(this::stopAllAndStartEachQuorum);
     }
@@ -53,6 +54,7 @@ class PowerOffTest {
     }
 
     @Test
+    @Tag("slow")
     void anyTwoOfTwoNodesAndWitnessContinue() {
         witness = true;
         orders(3).forEach(this::stopAllAndStartEachQuorum);

@@ -69,6 +69,7 @@ class RetryTest {
 
     @ParameterizedTest
     @CsvSource({"0, true", "1, true", "19999, true", "20000, false", "20001, false", "50000, false"})
+    @Tag("slow")
     void retryReturnsOutcomeWhileItIsRemembered(int otherCommands, boolean remembered) {
         for (boolean snapshot : new boolean[] {false, true}) {
             var replica = new Replica();

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes that share a command, and records of progress that share the disk write of another command. */
@@ -116,6 +117,7 @@ class SharedWritesTest {
     }
 
     @Test
+    @Tag("slow")
     void recordsOfProgressTakeLittleSpaceInACompressedLog() {
         batchesOfTheLeader(50);
         var out = new WireWriter();

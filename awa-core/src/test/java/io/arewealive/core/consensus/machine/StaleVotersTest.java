@@ -287,6 +287,7 @@ class StaleVotersTest {
     }
 
     @Test
+    @Tag("slow")
     void admitsCurrentDirectoryAfterManyRestarts() {
         startThree();
         for (int i = 0; i < 10; i++) {
@@ -353,6 +354,7 @@ class StaleVotersTest {
     }
 
     @Test
+    @Tag("slow")
     void formerVoterReturnsAsObserverAndMayVoteAgain() {
         startThree();
         cluster.start(node(4), false);

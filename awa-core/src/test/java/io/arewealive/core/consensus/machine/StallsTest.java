@@ -119,6 +119,7 @@ class StallsTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeWithoutRowGetsItsNameSoonAfterItIsFree() {
         start(3);
         cluster.start(LocalCluster.node(4, Lifetime.EPHEMERAL), false);
@@ -147,6 +148,7 @@ class StallsTest {
     }
 
     @Test
+    @Tag("slow")
     void slowTransferOfSnapshotIsNotOvertaken() {
         cluster.useDefaultProfile(500);
         cluster.snapshots = NodeSetup.Snapshots.every(20);

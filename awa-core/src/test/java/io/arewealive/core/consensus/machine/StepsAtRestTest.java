@@ -42,6 +42,7 @@ class StepsAtRestTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2_500, 5_000, 7_500})
+    @Tag("slow")
     void stepOfTheOwnClockIsMeasuredWithinTwoSeconds(int phaseMillis) {
         var cluster = idleCluster(3);
         cluster.run(Duration.ofMillis(phaseMillis));
@@ -90,6 +91,7 @@ class StepsAtRestTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 10, 30, 60, 90})
+    @Tag("slow")
     void writesAndReadsDoNotWaitForTheNextHeartbeat(int phaseMillis) {
         var cluster = idleCluster(3);
         cluster.run(Duration.ofMillis(phaseMillis));

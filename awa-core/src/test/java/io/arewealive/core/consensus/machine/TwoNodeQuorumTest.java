@@ -226,6 +226,7 @@ class TwoNodeQuorumTest {
     }
 
     @Test
+    @Tag("slow")
     void threeNodesVoteUntilTheThirdIsDeleted() {
         cluster.start(3, false);
         cluster.runUntil(SOON, "three voters", () -> voters() == 3);

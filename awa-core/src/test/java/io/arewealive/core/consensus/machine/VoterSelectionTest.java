@@ -60,6 +60,7 @@ class VoterSelectionTest {
     }
 
     @Test
+    @Tag("slow")
     void thirdNodeReplacesWitnessAsVoterWhileItIsThere() {
         cluster.start(1, true);
         cluster.start(2, false);
@@ -78,6 +79,7 @@ class VoterSelectionTest {
     }
 
     @Test
+    @Tag("slow")
     void witnessThatBootstrapsYieldsToTheFirstFullNode() {
         cluster.start(witness(3), true);
         cluster.settle(Duration.ofSeconds(2), 3);
@@ -141,6 +143,7 @@ class VoterSelectionTest {
     }
 
     @Test
+    @Tag("slow")
     void acknowledgedEditIsOnBothDisksOfTwoNodes() {
         startPair();
 

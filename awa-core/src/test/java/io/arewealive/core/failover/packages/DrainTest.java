@@ -124,6 +124,7 @@ class DrainTest {
     }
 
     @Test
+    @Tag("slow")
     void a_restarted_node_is_a_destination_again() {
         breakStart(SimHost.Behavior.FAIL, n1, n2);
         define("3");

@@ -35,6 +35,7 @@ class FailingStartTest {
     }
 
     @Test
+    @Tag("slow")
     void restartOfTheOnlyWorkingNodeDoesNotWaitForTheOthers() {
         SimHost holder = cluster.hosts.get(0);
         cluster.hosts.subList(1, 3).forEach(host -> host.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL));
@@ -51,6 +52,7 @@ class FailingStartTest {
     }
 
     @Test
+    @Tag("slow")
     void moveToANodeWhereItHasJustFailedWaitsWithoutARestart() {
         SimHost repaired = cluster.hosts.get(0);
         repaired.behaviors.put(SimHost.Word.START, SimHost.Behavior.FAIL);
@@ -68,6 +70,7 @@ class FailingStartTest {
     }
 
     @Test
+    @Tag("slow")
     void plannedMoveIsSilentAtEveryMoment() {
         cluster.define(Map.of("start_timeout", "20", "preferred_owner", "n1"));
         cluster.run(30);

@@ -61,6 +61,7 @@ class HostGuardTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "2, 1"})
+    @Tag("slow")
     void onlyItsOwnMaintenanceProtectsAnOnlineNodeFromTheFence(int inMaintenance, int fences) {
         begin(SimCluster.Fence.AGENT, 3);
         cluster.hosts.get(inMaintenance).isInMaintenance = true;
@@ -125,6 +126,7 @@ class HostGuardTest {
     }
 
     @Test
+    @Tag("slow")
     void watchdogDoesNotCoverWhatIsFoundAfterTheReset() {
         begin(SimCluster.Fence.WATCHDOG, 10);
         holder.powerOff();
@@ -266,6 +268,7 @@ class HostGuardTest {
     }
 
     @Test
+    @Tag("slow")
     void watchdogIsNoResortForARunThatBeganWithoutIt() {
         begin(SimCluster.Fence.AGENT, 3);
         cluster.define(Map.of("watchdog", "fallback"));

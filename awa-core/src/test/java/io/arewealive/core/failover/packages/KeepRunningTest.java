@@ -58,6 +58,7 @@ class KeepRunningTest {
     }
 
     @Test
+    @Tag("slow")
     void fenceReleasesItAfterTheMaintenance() {
         begin(SimCluster.Fence.AGENT, Map.of());
         close();
@@ -92,6 +93,7 @@ class KeepRunningTest {
     }
 
     @Test
+    @Tag("slow")
     void forcedMoveReleasesWhatCannotBeAdopted() {
         begin(SimCluster.Fence.NONE, Map.of());
         close();
@@ -107,6 +109,7 @@ class KeepRunningTest {
     }
 
     @Test
+    @Tag("slow")
     void restartedServerObeysAStop() {
         begin(SimCluster.Fence.NONE, Map.of());
         close();
@@ -118,6 +121,7 @@ class KeepRunningTest {
     }
 
     @Test
+    @Tag("slow")
     void startsAgainIfItsHostWasOff() {
         begin(SimCluster.Fence.NONE, Map.of());
         close();
@@ -140,6 +144,7 @@ class KeepRunningTest {
     }
 
     @Test
+    @Tag("slow")
     void isRefusedWithAWatchdogAnEarlierServerOrRelations() {
         begin(SimCluster.Fence.WATCHDOG, Map.of());
         assertFalse(cluster.keepRunning(600));

@@ -35,6 +35,7 @@ class LinkLossTest {
     }
 
     @Test
+    @Tag("slow")
     void movesToTheNodeWithALinkAndReturnsOnlyWithTheLink() {
         run(10, Link.DOWN, Link.DOWN, Link.UP);
         assertEquals(List.of(cluster.hosts.get(2)), cluster.running());
@@ -50,6 +51,7 @@ class LinkLossTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DOWN", "UNKNOWN"})
+    @Tag("slow")
     void staysAndIsCriticalUnlessAnotherNodeHasALink(Link others) {
         run(1, Link.DOWN, Link.UP, Link.UP);
         run(30, Link.DOWN, others, others);
@@ -64,6 +66,7 @@ class LinkLossTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void staysInMaintenance(boolean ofCluster) {
         cluster.isInMaintenance = ofCluster;
         cluster.beginMaintenance(ofCluster ? 0 : 600);
@@ -73,6 +76,7 @@ class LinkLossTest {
     }
 
     @Test
+    @Tag("slow")
     void leavesANodeInMaintenanceOnlyForOneWithALink() {
         run(5, Link.UP, Link.DOWN, Link.DOWN);
         cluster.hosts.get(0).isInMaintenance = true;

@@ -107,6 +107,7 @@ class PackageCallsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
+    @Tag("slow")
     void restartsOnItsNodeUpToTheLimitAndCountsAgainAfterItsReturn(int restarts) {
         begin(Map.of("restarts", String.valueOf(restarts)));
         for (int tenure = 0; tenure < 2; tenure++) {
@@ -128,6 +129,7 @@ class PackageCallsTest {
 
     @ParameterizedTest
     @CsvSource({"10, n2", "30, n1"})
+    @Tag("slow")
     void runThatOutlastsTheExpiryEarnsItsRestartsBack(int seconds, String node) {
         begin(Map.of("restarts", "1", "restart_expiry", "30"));
         cluster.run(30);
@@ -149,6 +151,7 @@ class PackageCallsTest {
 
     @ParameterizedTest
     @CsvSource({"5, true", "65, false"})
+    @Tag("slow")
     void crashCountsAsAFailedStartOnlyInTheFirstMinuteAndUntilANewDefinition(int seconds, boolean counts) {
         BooleanSupplier hasFailedStart = () -> cluster.view()
                 .presence(holder.id)
@@ -288,6 +291,7 @@ class PackageCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachStrayProgramGetsTheWholeTimeForItsStop() {
         begin(Map.of("stop_timeout", "12"));
         PackageMachine machine = standby.server.orElseThrow().machine;
@@ -353,6 +357,7 @@ class PackageCallsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void returnsToThePreferredNodeOnlyWithFailbackAndAfterTenSeconds(boolean failsBack) {
         begin(Map.of("failback", failsBack ? "yes" : "no"));
         holder.powerOff();
@@ -365,6 +370,7 @@ class PackageCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void banMovesThePackageCancelsABindingAndEndsOnTime() {
         begin(Map.of("failback", "yes"));
         cluster.change(PackageChange.move(NAME, "n1"));

@@ -62,6 +62,7 @@ class PackageScenariosTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 10})
+    @Tag("slow")
     void previousNodeIsTheOneThatRanItAndNotOneThatTriedToFence(int seconds) {
         beginBlocked("stop");
         cluster.run(seconds);
@@ -106,6 +107,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void replacedNodeIsNotMistakenForItsSuccessor() {
         beginBlocked("stop");
         cluster.replace(holder);
@@ -124,6 +126,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void reportOfTheFormerHolderEndsTheBlockAfterFailedFences() {
         beginBlocked("stop");
         cluster.hosts.get(1).killServer(); // what a node has observed does not matter
@@ -139,6 +142,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void holderThatRebootsWhileNoOtherNodeMayRunThePackageIsNotFenced() {
         begin(Fence.DECLARED, "stop");
         List.of("n2", "n3").forEach(node -> cluster.change(PackageChange.ban(NAME, node, Duration.ofHours(1))));
@@ -187,6 +191,7 @@ class PackageScenariosTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void takeoverAfterATimelyStopOrAPowerFailureIsNoSecondRun(boolean isCut) {
         begin(Fence.NONE, "stop");
         if (isCut) {
@@ -203,6 +208,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void failedStopBehindAPartitionIsCriticalOnEachNodeThatKnows() {
         begin(Fence.NONE, "stop");
         holder.behaviors.put(Word.STOP, Behavior.FAIL);
@@ -269,6 +275,7 @@ class PackageScenariosTest {
 
     @ParameterizedTest
     @CsvSource({"IGNORED, running on n.", "DECLARED, blocked on n1"})
+    @Tag("slow")
     void newNodeAtTheSameAddressSpeaksForTheFormerOnlyWithoutADeclaredFence(Fence fence, String shown) {
         begin(fence, "stop");
         holder.powerOff();
@@ -283,6 +290,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void frozenPackageMovesAfterADeclaredFenceButNotAfterAShortAbsence() {
         begin(Fence.DECLARED, "freeze");
         holder.cut(8);
@@ -299,6 +307,7 @@ class PackageScenariosTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void nodeThatCannotConfirmTheStopDelaysAMoveUntilItIsForced(boolean isMute) {
         begin(Fence.DECLARED, "stop");
         cluster.hosts.get(2).isMute = isMute;
@@ -334,6 +343,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void unreadablePresenceBlocksUntilItsNodeReports() {
         begin(Fence.NONE, "stop");
         holder.powerOff();
@@ -360,6 +370,7 @@ class PackageScenariosTest {
     }
 
     @Test
+    @Tag("slow")
     void failedStopAfterTheProofOfTheSupervisorRaisesOneAlert() {
         begin(Fence.NONE, "stop");
         holder.pauseServer(15);

@@ -90,12 +90,14 @@ class PackageSimulationTest {
 
     /** With this seed, a node is replaced between the confirmation of its fence and its call. */
     @Test
+    @Tag("slow")
     void doesNotFenceANodeThatHasJustTakenOverTheName() {
         assertDoesNotThrow(new PackageSimulation(841, SimCluster.Fence.IGNORED)::run);
     }
 
     /** With this seed, a node hands the package over before it has seen the record of its own lease. */
     @Test
+    @Tag("slow")
     void continuesAfterAnImmediateHandover() {
         assertDoesNotThrow(new PackageSimulation(2550)::run);
     }

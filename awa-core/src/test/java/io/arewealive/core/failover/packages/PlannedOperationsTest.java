@@ -51,6 +51,7 @@ class PlannedOperationsTest {
     }
 
     @Test
+    @Tag("slow")
     void commandDuringTheHandoverDoesNotDelayIt() {
         var planned = new PlannedOperations(1);
         SimHost holder = planned.holder();

@@ -30,6 +30,7 @@ class ResumptionTest {
     }
 
     @Test
+    @Tag("slow")
     void packageStartsAgainAfterEachRestart() {
         for (int round = 0; round < 2; round++) {
             restart(() -> assertTrue(warnings().contains("starts it again when")));
@@ -41,6 +42,7 @@ class ResumptionTest {
     }
 
     @Test
+    @Tag("slow")
     void packageThatWasStoppedByHandStaysStopped() {
         holder.programRuns = false;
         restart(() -> {});
@@ -60,6 +62,7 @@ class ResumptionTest {
     }
 
     @Test
+    @Tag("slow")
     void packageWaitsForTheProbeOfAnAbsentNode() {
         restart(other::killServer);
         assertEquals(List.of(), cluster.running());
@@ -71,6 +74,7 @@ class ResumptionTest {
 
     /** That is also how a node of an earlier version behaves. */
     @Test
+    @Tag("slow")
     void nodeThatDoesNotProbeLeavesTheStartToTheEndOfTheMaintenance() {
         restart(() -> other.isMute = true);
         other.isMute = false;

@@ -42,6 +42,7 @@ class SharedUnitsTest {
     }
 
     @Test
+    @Tag("slow")
     void the_unit_stays_with_its_package_during_a_move_and_after_a_new_definition() {
         define("db");
         cluster.run(20);

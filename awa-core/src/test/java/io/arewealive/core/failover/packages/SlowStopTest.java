@@ -158,6 +158,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void an_earlier_version_reads_the_record_as_that_of_a_frozen_run() {
         start(SimCluster.Fence.NONE, 250);
         move();
@@ -215,6 +216,7 @@ class SlowStopTest {
     }
 
     @Test
+    @Tag("slow")
     void a_failed_stop_no_longer_counts_once_the_watchdog_has_reset_its_host() {
         cluster = new SimCluster(1, SimCluster.Fence.WATCHDOG);
         cluster.hosts.get(0).unitStopSeconds = 400;

@@ -30,6 +30,7 @@ class StandbyTest {
     }
 
     @Test
+    @Tag("slow")
     void programThatAnUpdateStartsIsFoundAndStopped() {
         standby.startByHand();
 
@@ -119,6 +120,7 @@ class StandbyTest {
     }
 
     @Test
+    @Tag("slow")
     void programThatTheFirstSearchFindsIsShownAndLaterOnesAreStopped() {
         var fresh = new SimCluster(1, SimCluster.Fence.NONE);
         SimHost second = fresh.hosts.get(1);

@@ -22,6 +22,7 @@ class UnservedPackagesTest {
     }
 
     @Test
+    @Tag("slow")
     void packageWithoutACandidateAlarmsOnce() {
         cluster.hosts.forEach(host -> host.hasControl = false);
         cluster.define(Map.of());

@@ -1,7 +1,5 @@
 package io.arewealive.core.storage.discovery;
 
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +36,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,8 +165,13 @@ abstract class DiscoveryTableContract {
                 var start = new java.util.concurrent.CyclicBarrier(4);
                 Callable<Boolean> node = () -> {
                     // H2 shows a new table a moment before its primary key. A node then tries again.
-Awaitility.await().atMost(Duration.ofSeconds(30)).pollInSameThread().pollDelay(Duration.ZERO).ignoreException(UnsafeTableException.class).until(() -> table.list() != null);
-start.await(1, TimeUnit.MINUTES);
+                    Awaitility.await()
+                            .atMost(Duration.ofSeconds(30))
+                            .pollInSameThread()
+                            .pollDelay(Duration.ZERO)
+                            .ignoreException(UnsafeTableException.class)
+                            .until(() -> table.list() != null);
+                    start.await(1, TimeUnit.MINUTES);
                     return table.change(List.of(claim, put("a/" + UUID.randomUUID(), 0, 1)))
                             .applied();
                 };
