@@ -220,7 +220,11 @@ public enum ProblemCode {
     /** A replica is disconnected from its primary, or has not finished its initial sync. */
     REPLICA_DISCONNECTED,
     /** No node can run the local commands of a service, because its host matches no node. */
-    SERVICE_HOST_UNMATCHED;
+    SERVICE_HOST_UNMATCHED,
+    /** A service has been restarted automatically three or more times in a row. */
+    SERVICE_CRASH_LOOP,
+    /** All nodes had crashed, and the cluster is running again. */
+    CLUSTER_OUTAGE;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -41,6 +41,7 @@ public final class RefusingSmtp implements AutoCloseable {
         return delivered;
     }
 
+    /** Sets the reply for a recipient, or with {@code DATA} for the message. */
     public void setReply(String recipient, String reply) {
         replies.put(recipient, reply);
     }
@@ -74,8 +75,11 @@ public final class RefusingSmtp implements AutoCloseable {
             } else if (line.equals("DATA")) {
                 reply(out, "354 continue");
                 texts.add(in.lines().takeWhile(each -> !each.equals(".")).collect(Collectors.joining("\r\n")));
-                delivered.add(recipients.toString());
-                reply(out, "250 taken");
+                String answer = replies.getOrDefault("DATA", "250 taken");
+                if (answer.startsWith("250")) {
+                    delivered.add(recipients.toString());
+                }
+                reply(out, answer);
             } else if (line.equals("QUIT")) {
                 reply(out, "221 bye");
                 return;

@@ -23,8 +23,12 @@ public final class WebhookServer implements AutoCloseable {
     private volatile Duration latency = Duration.ZERO;
 
     public WebhookServer() {
+        this(InetAddress.getLoopbackAddress());
+    }
+
+    public WebhookServer(InetAddress address) {
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server = HttpServer.create(new InetSocketAddress(address, 0), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -42,7 +46,8 @@ public final class WebhookServer implements AutoCloseable {
     }
 
     public String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/hooks/secret";
+        return "http://" + server.getAddress().getAddress().getHostAddress() + ":"
+                + server.getAddress().getPort() + "/hooks/secret";
     }
 
     public void answerWith(int code) {

@@ -4,13 +4,16 @@ import static io.arewealive.core.alerts.AlertRecords.NODES;
 
 import io.arewealive.core.alerts.rules.AlertTracker;
 import io.arewealive.core.alerts.rules.AlertWriter;
-import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.Changes;
 import io.arewealive.core.alerts.rules.DirectAlerts;
+import io.arewealive.core.alerts.rules.EventCorrelator;
+import io.arewealive.core.alerts.rules.LocalAlertState;
 import io.arewealive.core.alerts.rules.NodeReports;
 import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.OutageReport;
 import io.arewealive.core.alerts.rules.OwnAlerts;
 import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.alerts.rules.ReportedRestarts;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
@@ -18,11 +21,13 @@ import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.event.Event;
+import io.arewealive.kv.KvValue;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +56,9 @@ public final class AlertController {
     private final AlertWrites writes = new AlertWrites();
     private final AlertStore store;
     private final Deliveries deliveries;
+    private final AlertFile file;
+    private final OutageReport outage;
+    private LocalAlertState saved;
     private boolean isOutdated;
     private boolean isLeaving;
     private volatile List<Problem> problems = List.of();
@@ -66,12 +74,19 @@ public final class AlertController {
             ControllerContext context,
             Supplier<ClusterStatus> source,
             Supplier<List<Receiver>> receivers,
+            AlertFile file,
             Runnable wake) {
         this.context = context;
         this.source = source;
         this.receivers = receivers;
         this.store = new AlertStore(context, wake);
-        this.deliveries = new Deliveries(context, store, direct, wake);
+        this.file = file;
+        this.saved = file.read()
+                .flatMap(text -> AlertRecords.LOCAL.find("", KvValue.of(text)))
+                .orElse(LocalAlertState.NONE);
+        this.outage = new OutageReport(saved.isRunning(), context.nanos().getAsLong());
+        this.deliveries = new Deliveries(context, store, direct, saved, wake);
+        saved.sent().ifPresent(direct::restore);
     }
 
     /** Returns why alerts do not reach the receivers. Thread-safe. */
@@ -84,17 +99,22 @@ public final class AlertController {
         NodeSnapshot snapshot = context.snapshot().get();
         ClusterStatus status = source.get();
         Duration hold = ReplicatedSettings.of(snapshot.settings()).notifyHold();
-        var now = new Observation(status.problems(), hold, context.nanos().getAsLong(), context.clusterTime());
+        long nanos = context.nanos().getAsLong();
+        List<Problem> observed = new ArrayList<>(ReportedRestarts.removeFrom(status, snapshot.clusterEvents()));
+        outage.find(status, snapshot.clusterEvents(), nanos, context.clusterTime())
+                .ifPresent(observed::add);
+        var now = new Observation(observed, hold, nanos, context.clusterTime());
         isOutdated = status.problems().stream().anyMatch(each -> each.code() == ProblemCode.STATUS_OUTDATED);
         direct.step(status, now, logEnd(snapshot));
+        direct.findFalseAlarms(snapshot.status(), snapshot.clusterEvents(), hold);
         Optional<RecordSnapshot> records = currentRecords(snapshot);
-if (records.isPresent() && status.quorum()) {
-storeOwnReports(records.get(), status, now);
-track(records.get(), status, now);
-} else {
-ofCluster.cannotTell();
-ofNode.cannotStore(now);
-}
+        if (records.isPresent() && status.quorum()) {
+            storeOwnReports(records.get(), status, now);
+            track(records.get(), status, now);
+        } else {
+            ofCluster.cannotTell();
+            ofNode.cannotStore(now);
+        }
         deliver();
     }
 
@@ -102,7 +122,10 @@ ofNode.cannotStore(now);
     public void deliver() {
         NodeSnapshot snapshot = context.snapshot().get();
         direct.noteQuorum(snapshot.status());
-        deliveries.step(receivers.get(), snapshot, currentRecords(snapshot));
+        List<Receiver> current = receivers.get();
+        deliveries.step(
+                current, snapshot, currentRecords(snapshot), snapshot.status().quorum() && !isOutdated, isLeaving);
+        save(deliveries.localState(outage.awaitsQuorum() || (!isLeaving && !current.isEmpty())));
         problems =
                 Stream.concat(store.problem().stream(), deliveries.problems()).toList();
     }
@@ -116,6 +139,13 @@ ofNode.cannotStore(now);
         isLeaving = true;
         evaluate();
         return store.isWriting() || deliveries.isSending();
+    }
+
+    private void save(LocalAlertState state) {
+        if (!state.equals(saved)) {
+            saved = state;
+            file.write(AlertRecords.LOCAL.write(state).text());
+        }
     }
 
     private Optional<RecordSnapshot> currentRecords(NodeSnapshot snapshot) {
@@ -135,15 +165,15 @@ ofNode.cannotStore(now);
     private void storeOwnReports(RecordSnapshot records, ClusterStatus status, Observation now) {
         NodeReports stored = AlertRecords.ofNode(records, status.viewerId());
         var next = new NodeReports(
-                receivers.get().stream().map(Receiver::name).toList(), ofNode.step(now, stored.reports()));
+                receivers.get().stream().map(Receiver::id).toList(), ofNode.step(now, stored.reports()));
         if (!next.equals(stored)) {
             String id = status.viewerId().toString();
             store.write(NODES.key(id), new Change(NODES.writeAt(records.revision(NODES, id), id, next)));
         }
-        }
+    }
 
-private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
-// The reports of an offline node remain, because nothing shows that its problems have ended.
+    private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
+        // The reports of an offline node remain, because nothing shows that its problems have ended.
         List<Report> held = status.nodes().stream()
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .toList();

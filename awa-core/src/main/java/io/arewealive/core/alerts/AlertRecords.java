@@ -4,6 +4,7 @@ import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.alerts.rules.EndReason;
+import io.arewealive.core.alerts.rules.LocalAlertState;
 import io.arewealive.core.alerts.rules.NodeReports;
 import io.arewealive.core.alerts.rules.Position;
 import io.arewealive.core.alerts.rules.Report;
@@ -50,7 +51,28 @@ public final class AlertRecords {
             (log, out) -> out.put("last", log.last()).put("dropped", log.dropped()),
             in -> new AlertLog(in.number("last"), in.number("dropped"), List.of()));
 
+    /** The format of the {@link AlertFile}. It is not replicated. */
+    static final RecordType<LocalAlertState> LOCAL =
+            RecordType.in("alerts/local", AlertRecords::writeLocal, AlertRecords::local);
+
     private AlertRecords() {}
+
+    private static void writeLocal(LocalAlertState state, RecordBuilder out) {
+        out.put("running", state.isRunning())
+                .put("sentTo", state.sentTo())
+                .put("awaitingSummary", state.awaitingSummary());
+        state.sent()
+                .ifPresent(alert ->
+                        out.putObject("sent", fields -> write(alert.report(), fields.put("id", alert.id()))));
+    }
+
+    private static LocalAlertState local(RecordFields in) {
+        return new LocalAlertState(
+                in.flag("running"),
+                in.findObject("sent").map(sent -> new Alert(sent.text("id"), 1, report(sent), Optional.empty())),
+                in.texts("sentTo"),
+                in.texts("awaitingSummary"));
+    }
 
     private static RecordType<Position> positions(String directory) {
         return RecordType.in(

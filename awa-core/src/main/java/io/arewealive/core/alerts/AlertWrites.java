@@ -6,8 +6,8 @@ import static io.arewealive.core.alerts.AlertRecords.POSITIONS;
 
 import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.AlertLog;
-import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.Changes;
+import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.Observation;
 import io.arewealive.core.alerts.rules.Position;
 import io.arewealive.core.consensus.state.ClusterEventDraft;

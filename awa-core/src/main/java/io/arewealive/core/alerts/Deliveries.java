@@ -2,14 +2,19 @@ package io.arewealive.core.alerts;
 
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertBacklog;
+import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.alerts.rules.Backlog;
+import io.arewealive.core.alerts.rules.CatchUpDelay;
 import io.arewealive.core.alerts.rules.DirectAlerts;
 import io.arewealive.core.alerts.rules.EventBacklog;
+import io.arewealive.core.alerts.rules.HeartbeatTimer;
+import io.arewealive.core.alerts.rules.LocalAlertState;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.Position;
 import io.arewealive.core.alerts.rules.ReceiverState;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.records.RecordSnapshot;
@@ -22,12 +27,19 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Sends pending notifications to the receivers of this node, and stores their positions. Not thread-safe. */
@@ -35,40 +47,114 @@ final class Deliveries {
     private final ControllerContext context;
     private final AlertStore store;
     private final DirectAlerts direct;
+    private final LocalAlertState restored;
+    private final Set<String> restoredIds = new HashSet<>();
     private final Runnable wake;
+    private final CatchUpDelay catchUp = new CatchUpDelay();
+    private final Map<Receiver, HeartbeatTimer> heartbeats = new LinkedHashMap<>();
     private final Map<Receiver, ReceiverState> states = new LinkedHashMap<>();
 
     /** Each receiver has at most one result here. */
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
 
-    Deliveries(ControllerContext context, AlertStore store, DirectAlerts direct, Runnable wake) {
+    Deliveries(
+            ControllerContext context, AlertStore store, DirectAlerts direct, LocalAlertState restored, Runnable wake) {
         this.context = context;
         this.store = store;
         this.direct = direct;
+        this.restored = restored;
         this.wake = wake;
     }
 
-    /** @param records empty if this node cannot tell what the cluster has stored */
-    void step(List<Receiver> receivers, NodeSnapshot snapshot, Optional<RecordSnapshot> records) {
+    /**
+     * Sends what is due.
+     *
+     * @param records empty if this node cannot tell what the cluster has stored
+     * @param hasQuorum false also if the status of this node is outdated
+     */
+    void step(
+            List<Receiver> receivers,
+            NodeSnapshot snapshot,
+            Optional<RecordSnapshot> records,
+            boolean hasQuorum,
+            boolean isLeaving) {
         for (Runnable result = results.poll(); result != null; result = results.poll()) {
             result.run();
         }
-        states.keySet().retainAll(receivers);
+        // The SNMP agent closes before the node, but its unresolved alert must be saved.
+        states.entrySet()
+                .removeIf(each -> !receivers.contains(each.getKey())
+                        && each.getValue().unresolved().isEmpty());
+        boolean isCaughtUp = records.isPresent() && (catchUp.hasPassed(nanos()) || isLeaving);
         for (Receiver receiver : receivers) {
-            ReceiverState state = states.computeIfAbsent(receiver, any -> new ReceiverState(any.minimum(), nanos()));
-            List<NodeId> before = sendersBefore(receiver.name(), snapshot.status());
-            state.next(
-                            direct.log(),
-                            before.stream().noneMatch(direct::isKnownTo),
-                            records.flatMap(each -> stored(receiver, snapshot, each, before.size())),
-                            nanos(),
-                            context.clusterTime())
-                    .ifPresent(notice -> receiver.send(withAllOpen(notice, receiver), result -> {
-                        results.add(() -> sent(state, result));
-                        wake.run();
-                    }));
+            List<NodeId> before = sendersBefore(receiver.id(), snapshot.status());
+            if (receiver.isHeartbeat()) {
+                sendHeartbeat(
+                        receiver,
+                        isCaughtUp && before.stream().allMatch(node -> mayNotSend(node, receiver, snapshot.status())));
+                continue;
+            }
+            ReceiverState state = Objects.requireNonNullElseGet(states.get(receiver), () -> addState(receiver));
+            Optional<ReceiverState.Stored> stored =
+                    isCaughtUp ? stored(receiver, snapshot, records.orElseThrow(), before.size()) : Optional.empty();
+            state.next(direct.inputFor(before, hasQuorum), stored, nanos(), context.clusterTime())
+                    .ifPresent(notice -> send(receiver, withAllOpen(notice, receiver), state::completed));
             records.ifPresent(each -> storePosition(receiver, state, snapshot, each));
         }
+    }
+
+    private ReceiverState addState(Receiver receiver) {
+        var state = new ReceiverState(receiver.minimum(), nanos());
+        // A receiver is added again when its settings change.
+        states.keySet().removeIf(former -> former.id().equals(receiver.id()));
+        if (restoredIds.add(receiver.id())) {
+            state.restore(restored, receiver.id(), nanos());
+        }
+        states.put(receiver, state);
+        return state;
+    }
+
+    private void send(Receiver receiver, Notice notice, ObjLongConsumer<SendResult> then) {
+        receiver.send(notice, result -> {
+            results.add(() -> then.accept(result, nanos()));
+            wake.run();
+        });
+    }
+
+    private void sendHeartbeat(Receiver receiver, boolean isSender) {
+        HeartbeatTimer timer = heartbeats.computeIfAbsent(receiver, any -> new HeartbeatTimer(nanos()));
+        if (timer.begins(isSender, nanos())) {
+            send(receiver, new Notice.Heartbeat(), timer::completed);
+        }
+    }
+
+    private boolean mayNotSend(NodeId node, Receiver receiver, ClusterStatus status) {
+        if (status.nodes().stream()
+                .anyMatch(each -> each.id().equals(node) && HeartbeatTimer.mayFailSilently(each, status))) {
+            return true;
+        }
+        AlertKey failed = AlertKey.of(problem(receiver, ""));
+        return AlertRecords.ofNode(context.records().snapshot(), node).reports().stream()
+                .anyMatch(report -> report.key().equals(failed));
+    }
+
+    /** Returns what the next process of this node needs to know. */
+    LocalAlertState localState(boolean isRunning) {
+        Optional<Alert> sent = states.values().stream()
+                .flatMap(state -> state.unresolved().stream())
+                .max(Comparator.comparingLong(Alert::number));
+        return new LocalAlertState(
+                isRunning,
+                sent,
+                idsOf(state -> sent.isPresent() && state.unresolved().equals(sent)),
+                idsOf(ReceiverState::awaitsSummary));
+    }
+
+    private List<String> idsOf(Predicate<ReceiverState> isSelected) {
+        return states.entrySet().stream()
+                .filter(each -> isSelected.test(each.getValue()))
+                .map(each -> each.getKey().id())
+                .toList();
     }
 
     /** A summary replaces all that its receiver knows, so one of direct alerts also lists the stored ones, as this node last saw them. */
@@ -103,7 +189,7 @@ final class Deliveries {
     private static Optional<ReceiverState.Stored> stored(
             Receiver receiver, NodeSnapshot snapshot, RecordSnapshot records, int rank) {
         Backlog backlog = backlog(receiver, snapshot, records);
-        return records.find(positions(receiver), receiver.name())
+        return records.find(positions(receiver), receiver.id())
                 .filter(position -> receiver.events().isEmpty()
                         || position.epoch() != backlog.end().epoch()
                         || position.number() <= backlog.end().number())
@@ -112,7 +198,7 @@ final class Deliveries {
 
     private void storePosition(Receiver receiver, ReceiverState state, NodeSnapshot snapshot, RecordSnapshot records) {
         RecordType<Position> type = positions(receiver);
-        String name = receiver.name();
+        String name = receiver.id();
         Optional<Position> stored = records.find(type, name);
         Optional<Position> next = stored.isEmpty()
                 ? Optional.of(backlog(receiver, snapshot, records).initial())
@@ -131,14 +217,6 @@ final class Deliveries {
                 .toList();
     }
 
-    private void sent(ReceiverState state, Receiver.Result result) {
-        if (result.isDelivered()) {
-            state.delivered(result.failure(), nanos());
-        } else {
-            state.failed(result.failure().orElse(""), nanos());
-        }
-    }
-
     /** Returns whether a message is on its way to a receiver that has accepted the previous one. */
     boolean isSending() {
         return states.values().stream()
@@ -146,14 +224,21 @@ final class Deliveries {
     }
 
     Stream<Problem> problems() {
-        return states.entrySet().stream()
-                .flatMap(each -> each.getValue().failure(nanos()).stream()
-                        .map(cause -> new Problem(
-                                ProblemCode.RECEIVER_FAILED,
-                                Severity.WARNING,
-                                "receiver " + each.getKey().name(),
-                                "alerts cannot be delivered: " + cause,
-                                "check its server and its settings; the delivery is repeated")));
+        List<Problem> problems = new ArrayList<>();
+        states.forEach(
+                (receiver, state) -> state.failure(nanos()).ifPresent(cause -> problems.add(problem(receiver, cause))));
+        heartbeats.forEach(
+                (receiver, timer) -> timer.failure().ifPresent(cause -> problems.add(problem(receiver, cause))));
+        return problems.stream().distinct();
+    }
+
+    private static Problem problem(Receiver receiver, String cause) {
+        return new Problem(
+                ProblemCode.RECEIVER_FAILED,
+                Severity.WARNING,
+                "receiver " + receiver.name(),
+                (receiver.isHeartbeat() ? "heartbeats" : "alerts") + " cannot be delivered: " + cause,
+                "check its server and its settings; the delivery is repeated");
     }
 
     private long nanos() {

@@ -2,6 +2,7 @@ package io.arewealive.core.alerts;
 
 import io.arewealive.core.alerts.rules.EventBacklog;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.status.Severity;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,15 +10,17 @@ import java.util.function.Consumer;
 /** A receiver of alerts that this node has. */
 public interface Receiver {
 
-    /**
-     * The outcome of sending a notice.
-     *
-     * @param isDelivered whether the notice need not be sent again
-     * @param failure what went wrong; for a delivered mail, the recipients that were rejected
-     */
-    record Result(boolean isDelivered, Optional<String> failure) {}
-
     String name();
+
+    /** Returns the name under which its progress is stored. The recipients of one mail receiver have the same name, but different ids. */
+    default String id() {
+        return name();
+    }
+
+    /** Returns whether it gets a regular {@link Notice.Heartbeat} instead of alerts. */
+    default boolean isHeartbeat() {
+        return false;
+    }
 
     /** Returns the lowest severity that it asks for. */
     Severity minimum();
@@ -28,5 +31,5 @@ public interface Receiver {
     }
 
     /** Sends a notice, and returns immediately. The result is passed on exactly once, on any thread. */
-    void send(Notice notice, Consumer<Result> then);
+    void send(Notice notice, Consumer<SendResult> then);
 }

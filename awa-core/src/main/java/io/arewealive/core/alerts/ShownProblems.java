@@ -8,6 +8,7 @@ import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,7 +74,8 @@ public final class ShownProblems {
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE && !node.id().equals(status.viewerId()))
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
-                .map(Report::problem);
+                .map(Report::problem)
+                .filter(problem -> problem.code() != ProblemCode.CLUSTER_OUTAGE); // it is over
     }
 
     private static List<Object> identity(Problem problem) {

@@ -1,6 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.core.alerts.AlertController;
+import io.arewealive.core.alerts.AlertFile;
 import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.receivers.ConfiguredReceiver;
 import io.arewealive.core.alerts.receivers.ExtensionReceiver;
@@ -34,19 +35,26 @@ final class NodeAlerts implements AutoCloseable {
     private final List<ConfiguredReceiver> configured;
     private final List<Receiver> receivers = new CopyOnWriteArrayList<>();
     private final Semaphore wakeUps = new Semaphore(0);
+    private final AlertFile file;
     private final Thread thread;
     private volatile Supplier<List<Problem>> problems = List::of;
     private volatile boolean isClosed;
     private long lastEvent; // used by the loop only
 
-    NodeAlerts(Threads threads, AwaConfig config, ControllerContext context, Supplier<ClusterStatus> status) {
+    NodeAlerts(
+            Threads threads,
+            AwaConfig config,
+            ControllerContext context,
+            Supplier<ClusterStatus> status,
+            AlertFile file) {
         this.threads = threads;
         this.context = context;
         this.status = status;
+        this.file = file;
         this.configured = ReceiverSettings.of(config).stream()
                 .map(each -> new ConfiguredReceiver(threads, config, each, context.wall()::get))
                 .toList();
-        receivers.addAll(configured);
+        configured.forEach(each -> receivers.addAll(each.destinations()));
         this.thread = threads.restarting("awa-alerts-" + threads.node(), this::run);
     }
 
@@ -72,7 +80,7 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     private void run() {
-        var controller = new AlertController(context, status, () -> List.copyOf(receivers), wakeUps::release);
+        var controller = new AlertController(context, status, () -> List.copyOf(receivers), file, wakeUps::release);
         problems = controller::problems;
         try {
             long dueNanos = threads.nowNanos() + AlertController.INTERVAL.toNanos();
@@ -127,9 +135,9 @@ final class NodeAlerts implements AutoCloseable {
                                 ? "set awa.receivers." + name + ".kind and .url, and restart it"
                                 : "it has "
                                         + configured.stream()
-                                                .map(Receiver::name)
+                                                .map(ConfiguredReceiver::name)
                                                 .collect(Collectors.joining(", ")))));
-        Optional<String> failure = receiver.test().failure();
+        Optional<String> failure = receiver.test();
         if (failure.isPresent()) {
             throw new RejectedException(threads.node() + " cannot deliver to " + name + ": " + failure.get());
         }

@@ -13,6 +13,7 @@ import io.arewealive.core.fleet.probe.RedisReplication;
 import io.arewealive.core.fleet.probe.ReplicationProbe;
 import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.service.Endpoint;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceAction;
@@ -120,7 +121,7 @@ final class ServiceDefinitions implements DefinitionSource {
             local.add(Handling.PROBE);
         }
         Handling handling = Handling.ofService(local, commands.restarts(), commands.packageName())
-                .withPort(settings.port());
+                .withEndpoint(new Endpoint(settings.address(), settings.port()));
         List<String> units = commands.startedUnits();
         return new ServiceDefinition(Level.SERVICES, service, probe, actions(settings, timeout), timeout)
                 .with(units.isEmpty() ? handling : handling.withUnits(new SystemdUnits(units, context.exec())))

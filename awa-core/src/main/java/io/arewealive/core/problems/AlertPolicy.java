@@ -65,7 +65,8 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
     /** Returns the policy of a code. */
     public static AlertPolicy of(ProblemCode code) {
         return switch (code) {
-            case NODE_FLAPPING, INSTANCE_LOST -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NODE);
+            case NODE_FLAPPING, INSTANCE_LOST ->
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NODE);
             case NODE_OFFLINE -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NODE, EventFamily.NODE);
             case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE, Mute.NEVER, EventFamily.JOB);
             case JOB_LOST, JOB_OVERDUE, JOB_HANGING ->
@@ -75,7 +76,8 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.PACKAGE);
             case PACKAGE_FAILED, PACKAGE_LINK_DOWN ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.PACKAGE, EventFamily.PACKAGE);
-            case PACKAGE_NOT_RUNNING -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NEVER, EventFamily.PACKAGE);
+            case PACKAGE_NOT_RUNNING ->
+                new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NEVER, EventFamily.PACKAGE);
             case SERVICE_FLAPPING, SERVICE_RESTARTED ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, EventFamily.SERVICE);
             case SERVICE_DOWN, MACHINE_DOWN, CHECK_FAILED ->
@@ -90,12 +92,14 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.NONE);
             case TOO_FEW_INSTANCES, NODE_BEHIND, CLOCK_OFFSET, DETECTION_SLOWED, SERVICES_UNREACHABLE ->
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NODE, EventFamily.NONE);
-            case ROLE_MISMATCH, REPLICA_DISCONNECTED ->
+            case SERVICE_CRASH_LOOP, ROLE_MISMATCH, REPLICA_DISCONNECTED ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CAUSE, EventFamily.NONE);
             case SERVICE_SETTINGS_DIFFER, SERVICE_HOST_UNMATCHED ->
                 new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NEVER, EventFamily.NONE);
-            case HEAP_TOO_SMALL, INSECURE -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, EventFamily.NONE);
-            case PACKAGE_FILES_DIFFER -> new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, EventFamily.NONE);
+            case HEAP_TOO_SMALL, INSECURE ->
+                new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, EventFamily.NONE);
+            case PACKAGE_FILES_DIFFER ->
+                new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, EventFamily.NONE);
             case HOOK_NOT_RUNNING, LOCK_ORPHANED, CHECK_UNMATCHED ->
                 new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, EventFamily.NONE);
             case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND, PACKAGE_CHANGE_PENDING ->
@@ -114,6 +118,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                     SAME_NAME_CLUSTER,
                     LOCAL_SERVER_DOWN -> new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NODE, EventFamily.NONE);
             case NOT_ADMITTED, STORE_FAILED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
+            case CLUSTER_OUTAGE -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NODE, EventFamily.NONE);
             case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, EventFamily.NONE);
             case UNKNOWN,
                     STATUS_INCOMPLETE,
@@ -162,7 +167,9 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
     }
 
     public static boolean isFlapping(ProblemCode code) {
-        return code == ProblemCode.NODE_FLAPPING || code == ProblemCode.SERVICE_FLAPPING;
+        return code == ProblemCode.NODE_FLAPPING
+                || code == ProblemCode.SERVICE_FLAPPING
+                || code == ProblemCode.SERVICE_CRASH_LOOP;
     }
 
     /** Returns whether a problem explains the others with its key, so that their alert should have its code. */

@@ -1,17 +1,17 @@
 package io.arewealive.core.problems;
 
-import java.time.Duration;
-import io.arewealive.status.NodeState;
-import java.util.Optional;
-import java.time.Instant;
 import io.arewealive.core.problems.TargetFacts.HostNode;
 import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -27,10 +27,12 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     /** The subject of the maintenance of the whole cluster. */
     public static final String CLUSTER = "cluster";
 
-private static final Duration REBOOT = Duration.ofMinutes(2);
+    private static final Duration REBOOT = Duration.ofMinutes(2);
 
-/** A host that shuts down may stop its services this long before its node. */
-private static final Duration SHUTDOWN = Duration.ofSeconds(10);
+    private static final Duration STARTUP_GRACE = Duration.ofMinutes(2);
+
+    /** A host that shuts down may stop its services this long before its node. */
+    private static final Duration SHUTDOWN = Duration.ofSeconds(10);
 
     /** Returns the mutes for problems that include the notices of the maintenance windows. */
     public static Mutes of(String viewer, List<NodeStatus> nodes, List<Problem> problems) {
@@ -77,55 +79,90 @@ private static final Duration SHUTDOWN = Duration.ofSeconds(10);
     }
 
     /** Returns the first cause that explains the failure of a service, machine or check; empty if it should raise an alert. */
-public static Optional<String> causeOf(TargetFacts facts, Instant now) {
-return facts.plannedDowntime().or(facts::acknowledgement).or(facts::dependency).or(() -> hostOutage(facts, now)).or(() -> proberOutage(facts));
-}
+    public static Optional<String> causeOf(TargetFacts facts, Instant now) {
+        return facts.plannedDowntime()
+                .or(facts::acknowledgement)
+                .or(facts::dependency)
+                .or(() -> hostOutage(facts, now))
+                .or(() -> proberOutage(facts, now));
+    }
 
-/** A host counts as down if all its nodes are, unless it still answers long after a node was stopped. */
-private static Optional<String> hostOutage(TargetFacts facts, Instant now) {
-List<HostNode> nodes = facts.hostNodes();
-if (nodes.isEmpty() || nodes.stream().anyMatch(node -> nodeOutage(node.status(), facts).isEmpty())) {
-return Optional.empty();
-}
-boolean isOnlyAwaStopped = nodes.stream().anyMatch(node -> isLongStopped(node, now)) && facts.hostAnswers().getAsBoolean();
-return isOnlyAwaStopped ? Optional.empty() : nodeOutage(nodes.get(0).status(), facts);
-}
+    /**
+     * Returns the cause if the host of a service has just booted, and the service may still be starting.
+     *
+     * @param lastHealthy when the service was last seen running
+     */
+    public static Optional<String> startupGrace(TargetFacts facts, Instant lastHealthy, Instant now) {
+        if (facts.failingSince().isPresent()) {
+            return Optional.empty(); // its alert may be open
+        }
+        for (HostNode node : facts.isLocal() ? facts.probers() : facts.hostNodes()) {
+            Duration uptime = Duration.ofSeconds(node.status().uptimeSeconds().orElse(0));
+            Instant online = node.status().since();
+            boolean hasJustStarted = uptime.compareTo(STARTUP_GRACE) < 0
+                    && online.plus(STARTUP_GRACE).isAfter(now);
+            if (node.status().state() == NodeState.ONLINE && hasJustStarted && lastHealthy.isBefore(online)) {
+                return Optional.of(
+                        "it may still be starting, because " + node.status().name() + " has just started");
+            }
+        }
+        return Optional.empty();
+    }
 
-/** A local service is down with its node. The unknown state of a remote service is excused only by planned work. */
-private static Optional<String> proberOutage(TargetFacts facts) {
-for (HostNode prober : facts.probers()) {
-boolean isInMaintenance = prober.status().maintenance().isPresent();
-NodeState state = prober.status().state();
-boolean explains = facts.isLocal() ? isInMaintenance || state == NodeState.OFFLINE : isInMaintenance && state != NodeState.ONLINE;
-if (!explains) {
-return Optional.empty();
-}
-}
-return facts.probers().isEmpty() ? Optional.empty() : nodeOutage(facts.probers().get(0).status(), facts);
-}
+    /** A host counts as down if all its nodes are, unless it still answers long after a node was stopped. */
+    private static Optional<String> hostOutage(TargetFacts facts, Instant now) {
+        List<HostNode> nodes = facts.hostNodes();
+        if (nodes.isEmpty()
+                || nodes.stream()
+                        .anyMatch(node -> nodeOutage(node.status(), facts).isEmpty())) {
+            return Optional.empty();
+        }
+        boolean isOnlyAwaStopped = nodes.stream().anyMatch(node -> isLongStopped(node, now))
+                && facts.hostAnswers().getAsBoolean();
+        return isOnlyAwaStopped ? Optional.empty() : nodeOutage(nodes.get(0).status(), facts);
+    }
 
-/** The loss of a node does not explain an earlier failure, whose alert would otherwise be cleared without a recovery. */
-private static Optional<String> nodeOutage(NodeStatus node, TargetFacts facts) {
-if (node.maintenance().isPresent()) {
-return Optional.of(node.name() + " is in maintenance");
-}
-boolean hasFailedBefore = facts.failingSince().isPresent() && facts.failingSince().get().plus(SHUTDOWN).isBefore(node.since());
-if (hasFailedBefore || node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN) {
-return Optional.empty();
-}
-return Optional.of(node.state().describe(node.name()));
-}
+    /** A local service is down with its node. The unknown state of a remote service is excused only by planned work. */
+    private static Optional<String> proberOutage(TargetFacts facts, Instant now) {
+        for (HostNode prober : facts.probers()) {
+            boolean isInMaintenance = prober.status().maintenance().isPresent();
+            NodeState state = prober.status().state();
+            boolean isRebooting = state == NodeState.LEFT && !isLongStopped(prober, now);
+            boolean explains = facts.isLocal()
+                    ? isInMaintenance || state == NodeState.OFFLINE || isRebooting
+                    : isInMaintenance && state != NodeState.ONLINE;
+            if (!explains) {
+                return Optional.empty();
+            }
+        }
+        return facts.probers().isEmpty()
+                ? Optional.empty()
+                : nodeOutage(facts.probers().get(0).status(), facts);
+    }
 
-/** Returns whether a node was stopped without maintenance, and for longer than a reboot would explain. */
-public static boolean isLongStopped(HostNode node, Instant now) {
-NodeStatus status = node.status();
-if (status.maintenance().isPresent()) {
-return false;
-}
-return status.state() == NodeState.LEFT ? status.since().plus(REBOOT).isBefore(now) : node.hasNotReturned();
-}
+    /** The loss of a node does not explain an earlier failure, whose alert would otherwise be cleared without a recovery. */
+    private static Optional<String> nodeOutage(NodeStatus node, TargetFacts facts) {
+        if (node.maintenance().isPresent()) {
+            return Optional.of(node.name() + " is in maintenance");
+        }
+        boolean hasFailedBefore = facts.failingSince().isPresent()
+                && facts.failingSince().get().plus(SHUTDOWN).isBefore(node.since());
+        if (hasFailedBefore || node.state() == NodeState.ONLINE || node.state() == NodeState.UNKNOWN) {
+            return Optional.empty();
+        }
+        return Optional.of(node.state().describe(node.name()));
+    }
 
-public static Problem asInformation(Problem problem) {
+    /** Returns whether a node was stopped without maintenance, and for longer than a reboot would explain. */
+    public static boolean isLongStopped(HostNode node, Instant now) {
+        NodeStatus status = node.status();
+        if (status.maintenance().isPresent()) {
+            return false;
+        }
+        return status.state() == NodeState.LEFT ? status.since().plus(REBOOT).isBefore(now) : node.hasNotReturned();
+    }
+
+    public static Problem asInformation(Problem problem) {
         return new Problem(problem.code(), Severity.INFO, problem.subject(), problem.message(), problem.remedy());
     }
 }

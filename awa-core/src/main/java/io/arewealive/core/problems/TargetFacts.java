@@ -1,10 +1,11 @@
 package io.arewealive.core.problems;
 
-import java.util.function.BooleanSupplier;
-import java.util.List;
 import io.arewealive.status.NodeStatus;
-import java.util.Optional;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
 /**
  * What the fleet knows about a failing service, machine or check. {@link Mutes#causeOf} decides whether these facts explain the failure.
  *

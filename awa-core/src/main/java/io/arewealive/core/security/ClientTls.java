@@ -13,6 +13,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,14 @@ public final class ClientTls {
     public static SSLContext trustingSigned(Path pem, InstantSource clock) {
         Set<X509Certificate> trusted = certificates(pem);
         return trustingSigned(trusted, new PinnedCertificates(trusted, clock));
+    }
+
+    /** Like {@link #trustingSigned(Path, InstantSource)}, but the authorities that Java trusts stay trusted. */
+    public static SSLContext alsoTrusting(Path pem, InstantSource clock) {
+        Set<X509Certificate> own = certificates(pem);
+        Set<X509Certificate> all = new HashSet<>(trusted(Optional.empty()));
+        all.addAll(own);
+        return trustingSigned(all, new PinnedCertificates(own, clock));
     }
 
     static SSLContext trustingSigned(Set<X509Certificate> trusted, PinnedCertificates pinned) {

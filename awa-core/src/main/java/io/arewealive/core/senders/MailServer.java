@@ -30,7 +30,7 @@ record MailServer(Session session, String user, String password, Duration timeou
     private static final int SUBMISSION_PORT = 587;
     private static final int SUBMISSIONS_PORT = 465;
 
-    /** Reads the settings {@code url}, {@code user}, {@code password}, {@code trust} and {@code timeout}. */
+    /** Reads the settings {@code url}, {@code user}, {@code password}, {@code starttls}, {@code trust} and {@code timeout}. */
     static MailServer of(PartSettings settings, InstantSource clock) {
         var url = URI.create(settings.require("url"));
         boolean isTls = "smtps".equals(url.getScheme());
@@ -51,8 +51,10 @@ record MailServer(Session session, String user, String password, Duration timeou
         properties.setProperty("mail.smtp.ssl.enable", Boolean.toString(isTls));
         properties.setProperty("mail.smtp.ssl.checkserveridentity", "true");
         // never send a password in clear text, whatever the server offers
-        properties.setProperty("mail.smtp.starttls.enable", Boolean.toString(!isTls && !user.isEmpty()));
-        properties.setProperty("mail.smtp.starttls.required", Boolean.toString(!isTls && !user.isEmpty()));
+        boolean usesStartTls =
+                !isTls && (settings.find("starttls").map(Boolean::parseBoolean).orElse(false) || !user.isEmpty());
+        properties.setProperty("mail.smtp.starttls.enable", Boolean.toString(usesStartTls));
+        properties.setProperty("mail.smtp.starttls.required", Boolean.toString(usesStartTls));
         properties.setProperty("mail.smtp.connectiontimeout", Long.toString(timeout.toMillis()));
         // a rejected recipient does not prevent the delivery to others
         properties.setProperty("mail.smtp.sendpartial", "true");
@@ -81,13 +83,18 @@ record MailServer(Session session, String user, String password, Duration timeou
 
     void send(MimeMessage message, List<Address> recipients) throws MessagingException {
         message.saveChanges();
-        try (Transport transport = session.getTransport()) {
-            if (user.isEmpty()) {
-                transport.connect();
-            } else {
-                transport.connect(user, password);
-            }
+        try (Transport transport = connect()) {
             transport.sendMessage(message, recipients.toArray(Address[]::new));
         }
+    }
+
+    Transport connect() throws MessagingException {
+        Transport transport = session.getTransport();
+        if (user.isEmpty()) {
+            transport.connect();
+        } else {
+            transport.connect(user, password);
+        }
+        return transport;
     }
 }

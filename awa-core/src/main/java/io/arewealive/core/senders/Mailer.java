@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.util.MailConnectException;
 
 /** Sends emails to fixed recipients. Needs the optional dependency Angus Mail. Thread-safe. */
 public final class Mailer {
@@ -43,7 +44,7 @@ public final class Mailer {
     /**
      * The server has rejected some recipients, and accepted the email for the others.
      *
-     * @param isFinal whether at least one recipient has the email, and a repetition would reach no further one
+     * @param isFinal whether all these rejections are permanent
      */
     public record Rejection(String message, boolean isFinal) {}
 
@@ -72,9 +73,27 @@ public final class Mailer {
     }
 
     /** Sends an email. If it is the previous one again, only the recipients get it that may still accept it. */
-    public synchronized Optional<Rejection> send(Mail mail) throws MessagingException {
+    public Optional<Rejection> send(Mail mail) throws MessagingException {
+        return send(mail, to);
+    }
+
+    /** Sends an email to one of the recipients. Its header still names all of them. */
+    public Optional<Rejection> sendTo(String recipient, Mail mail) throws MessagingException {
+        return send(mail, List.of(address("to", recipient)));
+    }
+
+    public static boolean isConnectFailure(MessagingException failure) {
+        return failure instanceof MailConnectException;
+    }
+
+    /** Connects to the server without sending anything. */
+    public void connect() throws MessagingException {
+        server.connect().close();
+    }
+
+    private synchronized Optional<Rejection> send(Mail mail, List<Address> recipients) throws MessagingException {
         PartialDelivery before = partial.filter(each -> each.id().equals(mail.id()))
-                .orElseGet(() -> new PartialDelivery(mail.id(), to, List.of()));
+                .orElseGet(() -> new PartialDelivery(mail.id(), recipients, List.of()));
         List<String> permanent = new ArrayList<>(before.refusals());
         List<String> temporary = new ArrayList<>();
         List<Address> left = new ArrayList<>();
@@ -91,10 +110,10 @@ public final class Mailer {
             partial = Optional.empty();
             return Optional.empty();
         }
-        boolean isReceived = permanent.size() + left.size() < to.size();
+        boolean isReceived = permanent.size() + left.size() < recipients.size();
         partial = Optional.of(new PartialDelivery(mail.id(), left, permanent)).filter(any -> isReceived);
         String all = Stream.concat(permanent.stream(), temporary.stream()).collect(Collectors.joining("; "));
-        return Optional.of(new Rejection("the mail server rejected " + all, isReceived && left.isEmpty()));
+        return Optional.of(new Rejection("the mail server rejected " + all, left.isEmpty()));
     }
 
     /** Returns the refusals of single recipients. */
@@ -108,7 +127,9 @@ public final class Mailer {
             List<SMTPAddressFailedException> refused = chain(e).filter(SMTPAddressFailedException.class::isInstance)
                     .map(SMTPAddressFailedException.class::cast)
                     .toList();
-            if (refused.isEmpty()) {
+            // The server may refuse one recipient, and then the message for all others.
+            int accepted = e.getValidSentAddresses() == null ? 0 : e.getValidSentAddresses().length;
+            if (refused.isEmpty() || accepted + refused.size() < recipients.size()) {
                 // The message of the exception itself is only "Invalid Addresses".
                 throw new MessagingException(
                         chain(e).map(Mailer::messageOf).distinct().collect(Collectors.joining(": ")), e);

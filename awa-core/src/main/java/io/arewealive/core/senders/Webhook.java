@@ -2,21 +2,30 @@ package io.arewealive.core.senders;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
-/** A URL that accepts JSON by POST. */
+/** Sends HTTP requests to one URL. Thread-safe. */
 public final class Webhook {
+
     private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
+    private static final int MAX_RESPONSE_BYTES = 4_096;
+    private static final int MAX_SHOWN = 200;
+    /** Shorter than the time for which cleared alerts are kept. */
+    private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(10);
 
-    private final URI url;
+    private final WebhookAccess access;
+    private final UnaryOperator<String> masking;
 
-    private Webhook(URI url) {
-        this.url = url;
+    /** @param masking hides further secrets in an error response */
+    public Webhook(WebhookAccess access, UnaryOperator<String> masking) {
+        this.access = access;
+        this.masking = masking;
     }
 
     /**
@@ -25,33 +34,97 @@ public final class Webhook {
      * @throws IllegalArgumentException if it is missing or invalid
      */
     public static Webhook of(PartSettings settings) {
-        URI url = URI.create(settings.require("url"));
-        if (!url.getScheme().matches("https?")) {
-            throw new IllegalArgumentException("its url must begin with http:// or https://");
-        }
-        return new Webhook(url);
+        return new Webhook(new WebhookAccess(settings), text -> text);
     }
 
     /** Returns normally only if the server has accepted the request. */
     public void post(String json, Duration responseTimeout) throws IOException {
-        var connection = (HttpURLConnection) url.toURL().openConnection();
-        connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-        connection.setReadTimeout(Math.toIntExact(responseTimeout.toMillis()));
+        HttpURLConnection connection = open(responseTimeout);
         connection.setRequestMethod("POST");
         connection.setRequestProperty("Content-Type", "application/json");
-        connection.setRequestProperty("Connection", "close"); // otherwise a thread waits for the next request
-        connection.setInstanceFollowRedirects(false);
         connection.setDoOutput(true);
         try {
             try (var out = connection.getOutputStream()) {
                 out.write(json.getBytes(UTF_8));
             }
-            int status = connection.getResponseCode();
-            if (status / 100 != 2) {
-                throw new IOException(UrlHost.of(url).map(UrlHost::name).orElse("the server") + " answered " + status);
-            }
+            requireSuccess(connection);
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** Returns normally only if the server has accepted the request. */
+    public void get(Duration responseTimeout) throws IOException {
+        HttpURLConnection connection = open(responseTimeout);
+        try {
+            connection.connect();
+            requireSuccess(connection);
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    /** Connects to the server without sending a request. */
+    public void connect(Duration responseTimeout) throws IOException {
+        HttpURLConnection connection = open(responseTimeout);
+        try {
+            connection.connect();
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private HttpURLConnection open(Duration responseTimeout) throws IOException {
+        HttpURLConnection connection = access.open();
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+        connection.setReadTimeout(Math.toIntExact(responseTimeout.toMillis()));
+        connection.setRequestProperty("Connection", "close"); // otherwise a thread waits for the next request
+        connection.setRequestProperty("User-Agent", "AWA"); // some services block the default of Java
+        connection.setInstanceFollowRedirects(false);
+        connection.setUseCaches(false);
+        return connection;
+    }
+
+    private void requireSuccess(HttpURLConnection connection) throws WebhookException {
+        int status;
+        try {
+            status = connection.getResponseCode();
+        } catch (IOException e) {
+            throw new WebhookException(e);
+        }
+        if (status / 100 != 2) {
+            String body = startOfError(connection);
+            throw new WebhookException(
+                    access.host() + " answered " + status + (body.isEmpty() ? "" : ": " + body),
+                    status,
+                    retryAfter(connection));
+        }
+    }
+
+    private String startOfError(HttpURLConnection connection) {
+        try (InputStream in = connection.getErrorStream()) {
+            String body = in == null ? "" : new String(in.readNBytes(MAX_RESPONSE_BYTES), UTF_8);
+            String line = access.masked(masking.apply(body))
+                    .replaceAll("[\\p{C}\\p{Z}]+", " ")
+                    .strip();
+            return line.codePointCount(0, line.length()) <= MAX_SHOWN
+                    ? line
+                    : line.substring(0, line.offsetByCodePoints(0, MAX_SHOWN)) + "…";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** The header has seconds or a date. A date is compared with the clock of the server. */
+    private static Duration retryAfter(HttpURLConnection connection) {
+        String value =
+                Objects.toString(connection.getHeaderField("Retry-After"), "").strip();
+        long millis = 0;
+        if (value.matches("\\d+(\\.\\d+)?")) {
+            millis = (long) (Double.parseDouble(value) * 1_000);
+        } else if (connection.getDate() > 0) {
+            millis = connection.getHeaderFieldDate("Retry-After", 0) - connection.getDate();
+        }
+        return Duration.ofMillis(Math.max(0, Math.min(millis, MAX_RETRY_AFTER.toMillis())));
     }
 }

@@ -179,6 +179,15 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                 .orElse(isRedis() ? "6379" : "");
     }
 
+    /** Returns the HTTP URL without its login and query, or else the host and port; empty if these are unknown. */
+    public String address() {
+        String url = find("url").orElse("");
+        if (url.regionMatches(true, 0, "http", 0, 4)) {
+            return url.replaceFirst("://[^/?#]*@", "://").replaceFirst("[?#;].*", "");
+        }
+        return port().isEmpty() ? "" : host() + ":" + port();
+    }
+
     public boolean isRedis() {
         return find("probe").equals(Optional.of("redis"));
     }

@@ -12,6 +12,7 @@ import io.arewealive.core.fleet.probe.ProbeContext;
 import io.arewealive.core.fleet.probe.ProbeTypes;
 import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.service.Endpoint;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ServiceAction;
@@ -80,8 +81,15 @@ class ServiceDefinitionsIT {
         assertEquals(
                 new Service("db", "tcp", "tcp", "na", "", "db.test", Duration.ofSeconds(17), Duration.ofSeconds(3), 2),
                 db.service());
-        assertEquals(Handling.NONE.withPort("1"), db.handling());
+        assertEquals(Handling.NONE.withEndpoint(new Endpoint("db.test:1", "1")), db.handling());
         assertEquals(Duration.ofMinutes(5), db.actionTimeout());
+    }
+
+    @Test
+    void addressForAlertsHasNoQuery() {
+        ServiceDefinition db = define("services", "probe=http, url=http://db.test?user=a@b&id=private");
+
+        assertEquals("http://db.test", db.handling().endpoint().address());
     }
 
     @Test

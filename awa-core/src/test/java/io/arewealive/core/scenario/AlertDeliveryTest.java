@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.alerts.receivers.ExtensionReceiver;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.event.Event;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.spi.EventReceiver;
@@ -13,6 +14,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,17 +130,96 @@ class AlertDeliveryTest {
         assertFalse(cluster.n1.alerts().evaluateBeforeLeaving());
     }
 
-    @Test
-    void rejectedRecipientIsAProblemUntilAMessageReachesAll() {
-        inbox.rejection = Optional.of("no such user");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rejectedMessageHoldsNothingBackAndIsAProblemUntilItsSummary(boolean restarts) {
+        inbox.failure = new SendResult(SendResult.Status.REJECTED, "too long");
         raise(1);
-        cluster.run(60);
-        assertEquals(List.of("n1"), inbox.senders);
-        assertEquals(List.of("alerts cannot be delivered: no such user"), failuresOn(cluster.n1));
+        inbox.failure = null;
+        raise(1);
+        assertEquals("warning job-failed p1", inbox.take());
+        assertEquals(List.of("alerts cannot be delivered: too long"), failuresOn(cluster.n1));
+        if (restarts) {
+            cluster.n1.start();
+        }
 
-        inbox.rejection = Optional.empty();
-        raise(1);
+        cluster.run(35);
+
+        assertEquals("2 open after a gap", inbox.take());
         assertEquals(List.of(), failuresOn(cluster.n1));
+    }
+
+    @Test
+    void receiverThatRejectsEverythingStaysAProblemAndIsNotFlooded() {
+        inbox.failure = new SendResult(SendResult.Status.REJECTED, "unknown field");
+        raise(1);
+        cluster.run(400);
+
+        assertEquals(4, inbox.senders.size(), "the alert, receiver-failed, and two summaries");
+        assertEquals(List.of("alerts cannot be delivered: unknown field"), failuresOn(cluster.n1));
+    }
+
+    @Test
+    void nodeWaitsAsLongAsTheReceiverAsks() {
+        cluster.n2.receivers.clear();
+        cluster.n3.receivers.clear();
+        inbox.failure = SendResult.failed("slow down").withRetryAfter(Duration.ofSeconds(50));
+        raise(1);
+        inbox.failure = null;
+
+        cluster.await(48, 51, inbox::hasMessages);
+    }
+
+    @Test
+    void lostQuorumIsResolvedOnceAfterAllNodesHaveRestarted() {
+        cluster.n2.stop();
+        cluster.n3.stop();
+        cluster.run(10);
+        String id = inbox.last().id();
+        cluster.n1.start();
+        cluster.run(150);
+        assertEquals("critical no-quorum cluster", inbox.take());
+
+        for (int restart = 0; restart < 2; restart++) {
+            cluster.nodes.forEach(ScenarioNode::start);
+            cluster.run(15);
+        }
+
+        assertEquals(id, inbox.last().id());
+        assertEquals("ended cluster", inbox.take());
+    }
+
+    @Test
+    void damagedAlertFileStopsNoAlert() {
+        cluster.n1.alertFile.write("{\"running\": tr");
+        cluster.n1.start();
+        cluster.run(5);
+        raise(1);
+
+        assertEquals(List.of("n1"), inbox.senders);
+    }
+
+    @Test
+    void oneNodeSendsAHeartbeatEachMinuteWhileThereIsAQuorum() {
+        var watcher = new Inbox("watcher", Severity.WARNING);
+        watcher.isHeartbeat = true;
+        cluster.nodes.forEach(node -> node.receivers.add(watcher.on(node.name)));
+        cluster.run(30);
+        watcher.senders.clear();
+        raise(1);
+        cluster.run(120);
+        assertEquals(List.of("n1", "n1"), watcher.senders);
+
+        cluster.lacksQuorum = true;
+        cluster.run(120);
+        assertEquals(2, watcher.senders.size());
+
+        cluster.lacksQuorum = false;
+        watcher.unreachableFrom.add("n1");
+        cluster.await(120, 130, () -> watcher.senders.contains("n2"));
+
+        cluster.n2.setMaintenance(true);
+        cluster.await(0, 2, () -> watcher.senders.contains("n3"));
     }
 
     @ParameterizedTest

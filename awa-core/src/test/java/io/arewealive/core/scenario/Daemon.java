@@ -3,6 +3,7 @@ package io.arewealive.core.scenario;
 import io.arewealive.core.fleet.probe.ObservingProbe;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.CheckRepair;
+import io.arewealive.core.fleet.service.Endpoint;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
@@ -67,6 +68,7 @@ public final class Daemon {
     String fingerprint = "";
     Map<String, String> environment = Map.of();
     CheckRepair.Outcome actionOutcome = CheckRepair.Outcome.SUCCEEDED;
+    String address = "";
     String port = "";
     int probes;
 
@@ -127,7 +129,7 @@ public final class Daemon {
     /** Adds it to the settings of these nodes. */
     public Daemon on(ScenarioNode... nodes) {
         key = level.key(name);
-        Handling handling = Handling.ofService(local, restarts, packageName).withPort(port);
+        Handling handling = Handling.ofService(local, restarts, packageName).withEndpoint(new Endpoint(address, port));
         for (ScenarioNode node : nodes) {
             Map<String, ServiceAction> actions = new HashMap<>();
             commands.forEach(command -> actions.put(command, variables -> run(node, command, variables)));

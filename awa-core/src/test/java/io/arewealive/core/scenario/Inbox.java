@@ -3,13 +3,13 @@ package io.arewealive.core.scenario;
 import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.show.Words;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -24,7 +24,9 @@ public final class Inbox {
 
     final Set<String> unreachableFrom = new HashSet<>();
     boolean hangs;
-    Optional<String> rejection = Optional.empty();
+    boolean isHeartbeat;
+    /** The answer to each attempt; null to accept the message. */
+    SendResult failure;
 
     private final String name;
     private final Severity minimum;
@@ -47,13 +49,20 @@ public final class Inbox {
             }
 
             @Override
-            public void send(Notice notice, Consumer<Receiver.Result> then) {
+            public boolean isHeartbeat() {
+                return isHeartbeat;
+            }
+
+            @Override
+            public void send(Notice notice, Consumer<SendResult> then) {
                 senders.add(node);
                 if (unreachableFrom.contains(node)) {
-                    then.accept(new Receiver.Result(false, Optional.of("no route")));
+                    then.accept(SendResult.failed("no route"));
+                } else if (failure != null) {
+                    then.accept(failure);
                 } else if (!hangs) {
                     notices.add(notice);
-                    then.accept(new Receiver.Result(true, rejection));
+                    then.accept(SendResult.DELIVERED);
                 }
             }
         };

@@ -57,7 +57,7 @@ class RestartsTest {
         monitorEverywhere();
         web.state = WRONG;
         cluster.await(2, 15, web::isUp);
-        cluster.run(15);
+        cluster.await(3, 15, cluster.inbox::hasMessages);
 
         assertEquals(RESTART, cluster.takeCommands());
         assertEquals("", operator.queue());
@@ -67,7 +67,7 @@ class RestartsTest {
                 cluster.events.stream()
                         .filter(each -> each.severity() != Severity.INFO)
                         .count());
-        cluster.await(100, 115, cluster.inbox::hasMessages);
+        cluster.await(5, 8, cluster.inbox::hasMessages);
         assertEquals("ended service web", cluster.inbox.take());
     }
 

@@ -3,6 +3,7 @@ package io.arewealive.core.scenario;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.alerts.AlertController;
+import io.arewealive.core.alerts.MemoryAlertFile;
 import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.ShownProblems;
 import io.arewealive.core.base.wire.Protocol;
@@ -49,6 +50,7 @@ public final class ScenarioNode {
     final List<ServiceDefinition> definitions = new ArrayList<>();
 
     boolean isSynced = true;
+    final MemoryAlertFile alertFile = new MemoryAlertFile();
 
     private final Scenario scenario;
     private final ServiceSection section;
@@ -203,7 +205,7 @@ public final class ScenarioNode {
         private final ActionExecutor actions =
                 new ActionExecutor(context, monitor::find, this, (what, part) -> part.run());
         private final AlertController alerts = new AlertController(
-                context, ScenarioNode.this::observed, () -> receivers, () -> execute(alerts()::deliver));
+                context, ScenarioNode.this::observed, () -> receivers, alertFile, () -> execute(alerts()::deliver));
         private Runnable cancelStep = () -> {};
 
         NodeProgram() {

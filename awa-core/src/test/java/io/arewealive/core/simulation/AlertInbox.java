@@ -8,6 +8,7 @@ import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.status.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,6 +61,16 @@ final class AlertInbox {
         } else if (notice instanceof Notice.Transition transition) {
             apply(transition.alert());
         }
+    }
+
+    /** Returns the states of the alerts with this code as they have arrived, without duplicates. */
+    List<String> statesOf(ProblemCode code) {
+        return notices.stream()
+                .flatMap(notice -> notice.transitions().stream())
+                .filter(alert -> alert.report().problem().code() == code)
+                .distinct()
+                .map(alert -> alert.isOpen() ? "raised" : "cleared")
+                .toList();
     }
 
     private static boolean isDirect(Alert alert) {

@@ -10,6 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The invariants of alerts, in the cluster simulator. {@code -Dtest.alerts.seed=N} replays one seed. */
 @Tag("slow")
@@ -62,5 +64,18 @@ class AlertSimulationTest {
     void restartsAndScalingRaiseNothing() {
         seeds(Effort.of(1, 40), AlertWorld::suitsPlannedOperations)
                 .forEach(seed -> new AlertWorld(seed, detail).runPlannedOperations());
+    }
+
+    @Test
+    void nodeThatLosesItsPeersAndItsReceiverReportsNoLostQuorumAfterwards() {
+        seeds(Effort.of(2, 20), AlertWorld::suitsOutages)
+                .forEach(seed -> new AlertWorld(seed, detail).runPulledCable());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartOfAllNodesIsReportedAndLeavesNoAlertOpen(boolean isOneLate) {
+        seeds(Effort.of(2, 20), AlertWorld::suitsOutages)
+                .forEach(seed -> new AlertWorld(seed, detail).runFullRestart(isOneLate));
     }
 }

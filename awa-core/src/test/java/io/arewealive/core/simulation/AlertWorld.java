@@ -4,6 +4,7 @@ import static io.arewealive.core.alerts.rules.AlertKey.SUMMARY;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.core.alerts.MemoryAlertFile;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.alerts.rules.AlertLog;
@@ -12,6 +13,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.event.Event;
+import io.arewealive.node.Lifetime;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -44,6 +46,7 @@ final class AlertWorld {
     final List<Problem> ofCluster = new ArrayList<>();
 
     final Set<SimHost> cannotSend = new HashSet<>();
+    final Map<SimHost, MemoryAlertFile> alertFiles = new HashMap<>();
     boolean isReceiverDown;
 
     private final Map<NodeProcess, SimAlerts> controllers = new HashMap<>();
@@ -97,6 +100,49 @@ final class AlertWorld {
     /** Restarts each node and adds one, without a fault. */
     void runPlannedOperations() {
         simulation.run(this::restartEachAndGrow, () -> assertEquals(List.of(), inbox.notices, "alert without a fault"));
+    }
+
+    static boolean suitsOutages(Plan plan) {
+        return suitsPlannedOperations(plan) && plan.lifetime() == Lifetime.PERMANENT && plan.maxVoters() >= 3;
+    }
+
+    /** The first sender loses its peers and its receiver together. Only its loss may be reported. */
+    void runPulledCable() {
+        simulation.run(
+                () -> {
+                    simulation.cluster.run(Duration.ofSeconds(20));
+                    SimHost host = simulation.running().get(0);
+                    cannotSend.add(host);
+                    simulation.faults.isolate(List.of(host), 40 * SECOND);
+                    simulation.cluster.run(Duration.ofSeconds(50));
+                    cannotSend.clear();
+                    simulation.cluster.run(Duration.ofSeconds(40));
+                },
+                () -> assertEquals(List.of(), inbox.statesOf(ProblemCode.NO_QUORUM)));
+    }
+
+    /** All nodes crash and restart. If one of them lives long enough to report the lost quorum, that alert must be resolved, too. */
+    void runFullRestart(boolean isOneLate) {
+        simulation.run(
+                () -> {
+                    simulation.cluster.run(Duration.ofSeconds(20));
+                    List<SimHost> all = simulation.running();
+                    all.subList(1, all.size()).forEach(host -> simulation.faults.end(host, true));
+                    if (isOneLate) {
+                        simulation.faults.isolate(all.subList(0, 1), 20 * SECOND);
+                        simulation.cluster.run(Duration.ofSeconds(20));
+                    }
+                    simulation.faults.end(all.get(0), true);
+                    simulation.cluster.run(Duration.ofSeconds(30));
+                    all.forEach(simulation::boot);
+                    simulation.cluster.run(Duration.ofSeconds(70));
+                },
+                () -> {
+                    assertEquals(
+                            isOneLate ? List.of("raised", "cleared") : List.of(),
+                            inbox.statesOf(ProblemCode.NO_QUORUM));
+                    assertEquals(List.of("raised", "cleared"), inbox.statesOf(ProblemCode.CLUSTER_OUTAGE));
+                });
     }
 
     private void restartEachAndGrow() {

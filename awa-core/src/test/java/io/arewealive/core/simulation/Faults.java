@@ -249,7 +249,7 @@ final class Faults {
     }
 
     /** The others get the time to form a cluster of their own. */
-    private void isolate(List<SimHost> side, long nanos) {
+    void isolate(List<SimHost> side, long nanos) {
         cut(side, simulation.running(), true, nanos);
         cutDatabase(side, nanos);
         isolatedUntilNanos = cluster.database.isPresent() ? cluster.nanos() + nanos : 0;

@@ -51,6 +51,15 @@ class RulePlantedBugsTest {
         }
     }
 
+    /** The same for a pulled cable, and a restart of all nodes. */
+    public static final class Outages implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return violation(() -> new AlertWorld(seed, Trace.Detail.NONE).runPulledCable())
+                    .or(() -> violation(() -> new AlertWorld(seed, Trace.Detail.NONE).runFullRestart(true)));
+        }
+    }
+
     static Optional<String> violation(Runnable run) {
         try {
             run.run();
@@ -89,6 +98,7 @@ class RulePlantedBugsTest {
         Predicate<Plan> isSuitable = switch (simulation) {
             case "Fleet" -> FleetWorld::isSuitable;
             case "Planned" -> AlertWorld::suitsPlannedOperations;
+            case "Outages" -> AlertWorld::suitsOutages;
             default -> plan -> plan.size() <= 5;
         };
         long found = LongStream.iterate(bug.firstSeed(), seed -> seed + 1)

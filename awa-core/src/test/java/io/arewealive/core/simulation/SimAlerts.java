@@ -5,16 +5,17 @@ import static io.arewealive.core.simulation.Simulation.SECOND;
 
 import io.arewealive.core.alerts.AlertController;
 import io.arewealive.core.alerts.AlertRecords;
+import io.arewealive.core.alerts.MemoryAlertFile;
 import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.receivers.ExtensionReceiver;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The real controller of alerts in one process, with a receiver that can be slow, fail, or accept a message without saying so. */
@@ -33,7 +34,12 @@ final class SimAlerts implements Receiver {
         var traps = new ExtensionReceiver(
                 "traps", new SimTraps(world, process), process.context.wall().get());
         List<Receiver> receivers = hasReceiver ? List.of(this, traps) : List.of();
-        controller = new AlertController(process.context, this::status, () -> receivers, this::wake);
+        controller = new AlertController(
+                process.context,
+                this::status,
+                () -> receivers,
+                world.alertFiles.computeIfAbsent(process.host, any -> new MemoryAlertFile()),
+                this::wake);
         process.after(0, this::tickRegularly);
     }
 
@@ -83,7 +89,7 @@ final class SimAlerts implements Receiver {
     }
 
     @Override
-    public void send(Notice notice, Consumer<Result> then) {
+    public void send(Notice notice, Consumer<SendResult> then) {
         boolean fails = world.isReceiverDown || world.cannotSend.contains(process.host);
         boolean arrives = !fails || (world.isReceiverDown && world.random.nextInt(4) == 0);
         process.after(world.random.nextLong(Plan.any(world.random, 20, 20, 3_000) * MILLI), () -> {
@@ -93,7 +99,11 @@ final class SimAlerts implements Receiver {
             process.after(
                     5 * MILLI,
                     () -> then.accept(
-                            new Result(!fails, Optional.of("it is down").filter(any -> fails))));
+                            fails
+                                    ? new SendResult(
+                                            arrives ? SendResult.Status.UNCONFIRMED : SendResult.Status.FAILED,
+                                            "it is down")
+                                    : SendResult.DELIVERED));
         });
     }
 }

@@ -68,6 +68,13 @@ final class Namespaces implements AutoCloseable {
         return whole;
     }
 
+    /** Gives the bridge an address at which the hosts can reach the servers of the test, and returns it. */
+    String connectTest() {
+        String address = address(254);
+        ip("addr add " + address + "/24 dev " + BRIDGE);
+        return address;
+    }
+
     /** Drops all packets from one host to the other. The opposite direction still works. */
     void cutOneWay(int from, int to) {
         in(from, "neigh replace " + address(to) + " lladdr " + UNUSED_ADDRESS + " dev eth0 nud permanent");

@@ -101,7 +101,7 @@ class ReceiversIT {
             MimeMessage[] mails = smtp.getReceivedMessages();
             assertEquals(2, mails.length);
             assertTrue(mails[0].getSubject().startsWith("AWA awa, critical: db-1: offline"), mails[0].getSubject());
-            assertTrue(mails[1].getSubject().startsWith("AWA awa, cleared: db-1: offline"), mails[1].getSubject());
+            assertTrue(mails[1].getSubject().matches("AWA awa, resolved after .*: db-1 .*"), mails[1].getSubject());
             assertEquals(mails[0].getMessageID(), mails[1].getHeader("In-Reply-To", ""));
             assertEquals(List.of("1:3"), traps.notifications("offline since"));
             assertEquals(List.of("1:1"), traps.notifications("db-1 is online again"));

@@ -17,23 +17,20 @@ final class TrapDaemon implements AutoCloseable {
     private static final Pattern NOTIFICATION = Pattern.compile(
             "OID: \\." + AwaMib.DEFAULT_ROOT + "\\.0\\.(\\d+)\\s.*?\\.1\\.4\\.1\\.5\\.\\d+ = INTEGER: (\\d)");
 
-    private final int port = Ports.free();
+    private final String address;
     private final Path log;
     private final Process process;
 
     TrapDaemon(Path directory) throws IOException {
+        this(directory, "127.0.0.1");
+    }
+
+    TrapDaemon(Path directory, String host) throws IOException {
+        address = host + ":" + Ports.free();
         assumeTrue(Files.isExecutable(PROGRAM), "snmptrapd is not installed; .ci/run installs it");
         log = directory.resolve("traps.log");
         var builder = new ProcessBuilder(
-                PROGRAM.toString(),
-                "-f",
-                "-C",
-                "-Lo",
-                "-On",
-                "-m",
-                "",
-                "--disableAuthorization=yes",
-                "udp:127.0.0.1:" + port);
+                PROGRAM.toString(), "-f", "-C", "-Lo", "-On", "-m", "", "--disableAuthorization=yes", "udp:" + address);
         builder.environment().put("SNMP_PERSISTENT_DIR", directory.toString());
         process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         await("snmptrapd listens").atMost(Box.LONGEST).until(() -> text().contains("NET-SNMP version"));
@@ -47,7 +44,7 @@ final class TrapDaemon implements AutoCloseable {
                 "awa.snmp.port=" + Ports.free(),
                 "awa.snmp.v2c.community=look",
                 "awa.snmp.trap.nms.version=v2c",
-                "awa.snmp.trap.nms.target=127.0.0.1:" + port);
+                "awa.snmp.trap.nms.target=" + address);
     }
 
     /** Returns the number and the severity of each notification that contains a text, such as {@code 1:3} for a node that is lost. */

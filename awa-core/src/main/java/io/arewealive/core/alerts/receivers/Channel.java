@@ -1,10 +1,12 @@
 package io.arewealive.core.alerts.receivers;
 
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.rules.SendResult;
 
-/** The way to one kind of receiver. */
+/** The way to one destination. Each call waits a limited time for each response. */
 interface Channel {
 
-    /** Sends a message, and waits a limited time for each response. */
-    Receiver.Result send(Message message);
+    SendResult send(Message message);
+
+    /** Connects without sending a message. The result is {@link SendResult#DELIVERED} if that works. */
+    SendResult connect();
 }

@@ -1,93 +1,162 @@
 package io.arewealive.core.alerts.receivers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.senders.Webhook;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ReceiverSettings;
+import io.arewealive.core.settings.keys.ReceiverKeys;
 import io.arewealive.status.Severity;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
-/** A receiver of the configuration. It has a thread of its own, so that it delays no other one. Thread-safe. */
-public final class ConfiguredReceiver implements Receiver {
+/** A receiver of the configuration. It has its own threads, so that it delays no other one. Thread-safe. */
+public final class ConfiguredReceiver {
+    /** A second connection gets past a recipient for which the server stalls. Mail providers permit only a few. */
+    private static final int MAX_CONNECTIONS = 2;
+
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
     private final Threads threads;
     private final AwaConfig config;
     private final ReceiverSettings settings;
     private final InstantSource clock;
-    private final Channel channel;
+    private final List<Destination> destinations = new ArrayList<>();
     private final ElasticExecutor executor;
-    private volatile boolean isFailing;
 
     public ConfiguredReceiver(Threads threads, AwaConfig config, ReceiverSettings settings, InstantSource clock) {
         this.threads = threads;
         this.config = config;
         this.settings = settings;
         this.clock = clock;
-        this.channel = settings.isMail() ? new MailChannel(settings, clock) : new WebhookChannel(Webhook.of(settings));
-        this.executor = new ElasticExecutor(threads.factory("awa-receiver-" + threads.node() + "-" + name()), 1, 1);
+        switch (settings.kind()) {
+            case WEBHOOK -> add(name(), WebhookChannel.of(settings, new HttpSender(settings, clock, config::masked)));
+            case HEARTBEAT -> add(name(), new HeartbeatChannel(new HttpSender(settings, clock, config::masked)));
+            case MAIL ->
+                settings.recipients()
+                        .forEach(recipient -> add(idOf(recipient), new MailChannel(settings, recipient, clock)));
+        }
+        this.executor = new ElasticExecutor(
+                threads.factory("awa-receiver-" + threads.node() + "-" + name()),
+                Math.min(MAX_CONNECTIONS, destinations.size()),
+                destinations.size());
     }
 
-    @Override
+    private void add(String id, Channel channel) {
+        destinations.add(new Destination(id, new ReconnectDelay(channel)));
+    }
+
+    /** The first recipient continues the position that earlier versions store for all. */
+    private String idOf(String recipient) {
+        return destinations.isEmpty() ? name() : name() + "." + UUID.nameUUIDFromBytes(recipient.getBytes(UTF_8));
+    }
+
     public String name() {
         return settings.name();
     }
 
-    @Override
-    public Severity minimum() {
-        return settings.minimum();
+    /** Returns one receiver for each mail recipient, so that each can fall behind alone; otherwise only one. */
+    public List<Receiver> destinations() {
+        return List.copyOf(destinations);
     }
 
-    @Override
-    public void send(Notice notice, Consumer<Result> then) {
-        try {
-            executor.execute(() -> {
-                Result result = send(Message.of(notice, config.identity().cluster()));
-                log(result);
-                then.accept(result);
-            });
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
-            then.accept(new Result(false, Optional.of("no thread is available: " + e)));
+    /** Sends a test message to all destinations, and returns the first failure. */
+    public Optional<String> test() {
+        Message message = testMessage();
+        Optional<String> failure = Optional.empty();
+        for (Destination destination : destinations) {
+            SendResult result = destination.send(message);
+            failure = failure.or(result::failure);
         }
+        return failure;
     }
 
-    /** Sends a test message, and waits for the result. */
-    public Result test() {
-        return send(Message.test(config.identity().cluster(), name(), threads.node(), clock.instant()));
-    }
-
-    private Result send(Message message) {
-        Result result;
-        try {
-            result = channel.send(message);
-        } catch (RuntimeException | Error e) {
-            result = new Result(false, Optional.of(e.toString()));
-        }
-        return new Result(result.isDelivered(), result.failure().map(config::masked));
-    }
-
-    private void log(Result result) {
-        if (result.failure().isPresent() && !isFailing) {
-            LOG.warn(
-                    "node={} alerts cannot be delivered to the receiver {}: {}",
-                    threads.node(),
-                    name(),
-                    result.failure().get());
-        } else if (result.failure().isEmpty() && isFailing) {
-            LOG.info("node={} the receiver {} accepts alerts again", threads.node(), name());
-        }
-        isFailing = result.failure().isPresent();
+    private Message testMessage() {
+        return Message.test(config.identity().cluster(), name(), threads.node(), clock.instant());
     }
 
     /** Accepts no further notice, and interrupts the current one. */
     public void close() {
         executor.shutdownNow();
+    }
+
+    private final class Destination implements Receiver {
+        private final String id;
+        private final Channel channel;
+        private volatile boolean isFailing;
+
+        Destination(String id, Channel channel) {
+            this.id = id;
+            this.channel = channel;
+        }
+
+        @Override
+        public String name() {
+            return settings.name();
+        }
+
+        @Override
+        public String id() {
+            return id;
+        }
+
+        @Override
+        public Severity minimum() {
+            return settings.minimum();
+        }
+
+        @Override
+        public boolean isHeartbeat() {
+            return settings.kind() == ReceiverKeys.Kind.HEARTBEAT;
+        }
+
+        @Override
+        public void send(Notice notice, Consumer<SendResult> then) {
+            try {
+                executor.execute(() -> {
+                    SendResult result = send(
+                            isHeartbeat()
+                                    ? testMessage()
+                                    : Message.of(notice, config.identity().cluster()));
+                    log(result);
+                    then.accept(result);
+                });
+            } catch (RejectedExecutionException | OutOfMemoryError e) {
+                then.accept(SendResult.failed("no thread is available: " + e));
+            }
+        }
+
+        private SendResult send(Message message) {
+            SendResult result;
+            try {
+                result = channel.send(message);
+            } catch (RuntimeException | Error e) {
+                result = SendResult.failed(e.toString());
+            }
+            return new SendResult(result.status(), result.failure().map(config::masked), result.retryAfter());
+        }
+
+        private void log(SendResult result) {
+            if (result.failure().isPresent() && !isFailing) {
+                LOG.warn(
+                        "node={} alerts cannot be delivered to the receiver {}: {}",
+                        threads.node(),
+                        name(),
+                        result.failure().get());
+            } else if (result.failure().isEmpty() && isFailing) {
+                LOG.info("node={} the receiver {} accepts alerts again", threads.node(), name());
+            }
+            isFailing = result.failure().isPresent();
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.EventBacklog;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.event.Event;
 import io.arewealive.spi.EventReceiver;
 import io.arewealive.status.Severity;
@@ -43,7 +44,7 @@ public final class ExtensionReceiver implements Receiver {
     }
 
     @Override
-    public void send(Notice notice, Consumer<Result> then) {
+    public void send(Notice notice, Consumer<SendResult> then) {
         List<Event> events = notice instanceof Notice.Events batch
                 ? batch.events()
                 : alerts(notice)
@@ -51,13 +52,15 @@ public final class ExtensionReceiver implements Receiver {
                         .filter(receiver::accepts)
                         .toList();
         if (events.isEmpty()) {
-            then.accept(new Result(true, Optional.empty()));
+            then.accept(SendResult.DELIVERED);
             return;
         }
         try {
-            receiver.send(events, failure -> then.accept(new Result(failure.isEmpty(), failure)));
+            receiver.send(
+                    events,
+                    failure -> then.accept(failure.map(SendResult::failed).orElse(SendResult.DELIVERED)));
         } catch (RuntimeException e) {
-            then.accept(new Result(false, Optional.of(e.toString())));
+            then.accept(SendResult.failed(e.toString()));
         }
     }
 

@@ -1,33 +1,41 @@
 package io.arewealive.core.alerts.receivers;
 
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.core.senders.Mail;
 import io.arewealive.core.senders.Mailer;
 import io.arewealive.core.settings.ReceiverSettings;
 import io.arewealive.show.FailureText;
 import io.arewealive.show.Words;
 import jakarta.mail.MessagingException;
+import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Sends each message as an email. The end of an alert is a reply to its beginning. */
+/** Sends each message as an email to one recipient. The end of an alert is a reply to its beginning. */
 final class MailChannel implements Channel {
     private static final int MAX_SUBJECT = 160;
 
+    /** Frequent attempts for an address that does not exist could get the mail for the other recipients blocked. */
+    private static final Duration UNKNOWN_ADDRESS_PAUSE = Duration.ofMinutes(10);
+
     private final String receiver;
+    private final String recipient;
+    private final boolean hasOtherRecipients;
     private final Mailer mailer;
     private final InstantSource clock;
 
-    MailChannel(ReceiverSettings settings, InstantSource clock) {
+    MailChannel(ReceiverSettings settings, String recipient, InstantSource clock) {
         this.receiver = settings.name();
+        this.recipient = recipient;
+        this.hasOtherRecipients = settings.recipients().size() > 1;
         this.mailer = settings.mailer(clock);
         this.clock = clock;
     }
 
     @Override
-    public Receiver.Result send(Message message) {
+    public SendResult send(Message message) {
         var mail = new Mail(
                 mailId(message, message.state()),
                 message.reason().map(any -> mailId(message, "raised")),
@@ -35,11 +43,26 @@ final class MailChannel implements Channel {
                 subject(message),
                 text(message));
         try {
-            Optional<Mailer.Rejection> rejection = mailer.send(mail);
-            return new Receiver.Result(
-                    rejection.map(Mailer.Rejection::isFinal).orElse(true), rejection.map(Mailer.Rejection::message));
+            Mailer.Rejection rejection = mailer.sendTo(recipient, mail).orElse(null);
+            if (rejection == null) {
+                return SendResult.DELIVERED;
+            }
+            return SendResult.failed(rejection.message())
+                    .withRetryAfter(rejection.isFinal() && hasOtherRecipients ? UNKNOWN_ADDRESS_PAUSE : Duration.ZERO);
         } catch (MessagingException e) {
-            return new Receiver.Result(false, Optional.of(FailureText.firstLine(e)));
+            boolean isInterrupted = e.getCause() instanceof IOException && !Mailer.isConnectFailure(e);
+            return new SendResult(
+                    isInterrupted ? SendResult.Status.UNCONFIRMED : SendResult.Status.FAILED, FailureText.firstLine(e));
+        }
+    }
+
+    @Override
+    public SendResult connect() {
+        try {
+            mailer.connect();
+            return SendResult.DELIVERED;
+        } catch (MessagingException e) {
+            return SendResult.failed(FailureText.firstLine(e));
         }
     }
 
@@ -69,8 +92,11 @@ final class MailChannel implements Channel {
         }
         lines.add("Cluster:  " + message.cluster());
         lines.add("Code:     " + message.code());
-        lines.add("Severity: " + Words.of(message.severity()));
+        if (message.isRaised()) {
+            lines.add("Severity: " + Words.of(message.severity()));
+        }
         lines.add("Since:    " + message.since());
+        message.ended().ifPresent(time -> lines.add("Until:    " + time));
         lines.add("Id:       " + message.id());
         return String.join("\n", lines) + "\n";
     }

@@ -1,21 +1,28 @@
 package io.arewealive.core.alerts.receivers;
 
 import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.AlertTracker;
+import io.arewealive.core.alerts.rules.ElapsedTime;
 import io.arewealive.core.alerts.rules.EndReason;
 import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.Report;
 import io.arewealive.show.Words;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The content of a message, for every kind of receiver.
  *
- * @param headline words of AWA alone, such as {@code critical} or {@code cleared}
- * @param reason why the alert was cleared
+ * @param headline words of AWA alone, such as {@code critical} or {@code resolved after 2m 46s}
+ * @param end when and why the alert was cleared
  */
 record Message(
         String id,
@@ -28,8 +35,13 @@ record Message(
         String remedy,
         Instant since,
         String headline,
-        Optional<EndReason> reason,
+        Optional<Alert.End> end,
         Optional<Notice.Summary> summary) {
+
+    static final String TEST = "test";
+
+    /** The warning about a lost instance ends after ten minutes even if it is still missing. */
+    private static final Duration LOSS_EXPIRY = Duration.ofSeconds(590);
 
     /** How many alerts the text of a summary lists. */
     private static final int MAX_LISTED = 10;
@@ -42,7 +54,7 @@ record Message(
 
     static Message of(Alert alert, String cluster) {
         Problem problem = alert.report().problem();
-        Optional<EndReason> reason = alert.end().map(Alert.End::reason);
+
         return new Message(
                 alert.id(),
                 alert.isOpen(),
@@ -53,9 +65,26 @@ record Message(
                 problem.message(),
                 problem.remedy(),
                 alert.report().since(),
-                reason.map(EndReason::text).orElse(Words.of(problem.severity())),
-                reason,
+                alert.end().map(end -> headline(alert.report(), end)).orElse(Words.of(problem.severity())),
+                alert.end(),
                 Optional.empty());
+    }
+
+    private static String headline(Report report, Alert.End end) {
+        Duration lasted = Duration.between(report.since(), end.time()).minus(AlertTracker.SETTLE);
+        String after = " after " + ElapsedTime.format(lasted);
+        ProblemCode code = report.problem().code();
+        boolean isAboutThePast = code == ProblemCode.CLUSTER_OUTAGE || code == ProblemCode.SERVICE_RESTARTED;
+        boolean hasExpired = report.key().code() == ProblemCode.NODE_OFFLINE
+                && report.severity() == Severity.WARNING
+                && lasted.compareTo(LOSS_EXPIRY) >= 0;
+        return switch (end.reason()) {
+            case ENDED -> (hasExpired ? "no longer reported" : "resolved") + (isAboutThePast ? "" : after);
+            case MUTED -> "not resolved, but muted by maintenance or a known cause" + after;
+            case PAUSED -> "not resolved, but the job was paused" + after;
+            case REMOVED -> "closed" + after + ", because no instance has the job";
+            case ESCALATED -> "replaced by a critical alert";
+        };
     }
 
     private static Message of(Notice.Summary summary, String cluster) {
@@ -77,7 +106,7 @@ record Message(
                 summary.open().size() + " open; " + changes,
                 summary.open().isEmpty() ? "" : "see the status",
                 summary.time(),
-                summary.open().isEmpty() ? "cleared" : Words.of(severity),
+                summary.open().isEmpty() ? "no open alerts" : Words.of(severity),
                 Optional.empty(),
                 Optional.of(summary));
     }
@@ -88,7 +117,7 @@ record Message(
                 "test-" + now.toEpochMilli(),
                 false,
                 cluster,
-                "test",
+                TEST,
                 Severity.INFO,
                 "receiver " + receiver,
                 node + " can deliver alerts to this receiver",
@@ -104,17 +133,63 @@ record Message(
     }
 
     String finding() {
-        return subject + ": " + message;
+        boolean isOver = reason().equals(Optional.of(EndReason.ENDED));
+        return isOver ? subject + " (was: " + message + ")" : subject + ": " + message;
     }
 
-    /** Returns the alerts that the text of a summary names: the most severe open ones, or else what has happened. */
+    Optional<EndReason> reason() {
+        return end.map(Alert.End::reason);
+    }
+
+    Optional<Instant> ended() {
+        return end.map(Alert.End::time);
+    }
+
+    boolean hasRemedy() {
+        return isRaised && summary.isEmpty();
+    }
+
+    Message asCleared() {
+        return new Message(id, false, cluster, code, severity, subject, message, remedy, since, headline, end, summary);
+    }
+
+    /** Returns this summary with the codes of its alerts in place of their messages. */
+    Message withoutTexts() {
+        Notice.Summary all = summary.orElseThrow();
+        return of(
+                new Notice.Summary(
+                        all.id(),
+                        all.time(),
+                        withoutTexts(all.transitions()),
+                        withoutTexts(all.open()),
+                        all.isComplete()),
+                cluster);
+    }
+
+    private static List<Alert> withoutTexts(List<Alert> alerts) {
+        List<Alert> brief = new ArrayList<>();
+        for (Alert alert : alerts) {
+            Problem full = alert.report().problem();
+            var problem = new Problem(
+                    full.code(), full.severity(), full.subject(), full.code().word(), "");
+            brief.add(new Alert(
+                    alert.id(),
+                    alert.number(),
+                    new Report(problem, alert.report().since()),
+                    alert.end()));
+        }
+        return brief;
+    }
+
+    /** Returns the alerts that the text of a summary names: the most severe open ones, and then the cleared ones. */
     List<Message> listed() {
         return summary.stream()
-                .flatMap(each -> each.open().isEmpty()
-                        ? each.transitions().stream().filter(alert -> !alert.isOpen())
-                        : each.open().stream())
+                .flatMap(each -> Stream.concat(
+                        each.open().stream(), each.transitions().stream().filter(alert -> !alert.isOpen())))
                 .map(each -> of(each, cluster))
-                .sorted(Comparator.comparing(Message::severity).reversed())
+                .sorted(Comparator.comparing(Message::isRaised)
+                        .thenComparing(Message::severity)
+                        .reversed())
                 .limit(MAX_LISTED)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.status.ProblemCode;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,6 +16,10 @@ public record Alert(String id, long number, Report report, Optional<End> end) {
 
     public boolean isOpen() {
         return end.isEmpty();
+    }
+
+    boolean isQuorumLoss() {
+        return report.problem().code() == ProblemCode.NO_QUORUM;
     }
 
     /** Returns the number of its latest transition. */

@@ -12,7 +12,6 @@ import io.arewealive.internal.AlertDetails;
 import io.arewealive.internal.SubjectKind;
 import io.arewealive.show.Words;
 import io.arewealive.status.Problem;
-import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -126,12 +125,12 @@ public final class AlertEvents {
     /** Returns an event without a number for an alert that is in no cluster event: a direct one, or one that is sent again. */
     public static Event unnumbered(Alert alert) {
         ClusterEventDraft draft = general(alert, Optional.empty());
-        boolean isQuorum = alert.report().problem().code() == ProblemCode.NO_QUORUM;
+
         return new Event(
                 EventStream.LOCAL,
                 0,
                 alert.end().map(Alert.End::time).orElse(alert.report().since()),
-                isQuorum ? EventType.QUORUM : draft.type(),
+                alert.isQuorumLoss() ? EventType.QUORUM : draft.type(),
                 draft.severity(),
                 draft.subject(),
                 draft.message(),

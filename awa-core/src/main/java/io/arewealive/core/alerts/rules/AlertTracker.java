@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +26,9 @@ import java.util.stream.Stream;
 public final class AlertTracker {
     /** How long a problem must be absent before its alert is cleared. This also bridges the gap between two codes of one failure. */
     public static final Duration SETTLE = Duration.ofSeconds(5);
+
+    /** A service in a crash loop runs for a moment after each restart, which is no recovery. */
+    private static final Duration SETTLE_IN_CRASH_LOOP = Duration.ofMinutes(1);
 
     private static final Comparator<Report> MOST_SEVERE_FIRST = Comparator.comparing(Report::severity)
             .thenComparing(each -> AlertPolicy.isCause(each.problem().code()))
@@ -91,28 +92,30 @@ public final class AlertTracker {
             absentSinceNanos.remove(SUMMARY);
         });
         List<Report> raised = new ArrayList<>();
-for (Report report : due.values()) {
-if (isTooEarlyToJudge(report, now)) {
-continue;
-}
-Report former = openByKey.get(report.key());
-if (former == null) {
-raised.add(report);
-} else if (report.severity().compareTo(former.severity()) > 0) {
-cleared.put(report.key(), EndReason.ESCALATED);
-raised.add(report);
-}
-}
-return new Changes(cleared, raised);
-}
+        for (Report report : due.values()) {
+            if (isTooEarlyToJudge(report, now)) {
+                continue;
+            }
+            Report former = openByKey.get(report.key());
+            if (former == null) {
+                raised.add(report);
+            } else if (report.severity().compareTo(former.severity()) > 0) {
+                cleared.put(report.key(), EndReason.ESCALATED);
+                raised.add(report);
+            }
+        }
+        return new Changes(cleared, raised);
+    }
 
-/** A node that has just regained the quorum still sees problems that are about to disappear. */
-private boolean isTooEarlyToJudge(Report report, Observation now) {
-boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
-return hasHold && now.nanos() - observesSinceNanos.getAsLong() < now.notifyHold().toNanos();
-}
+    /** A node that has just regained the quorum still sees problems that are about to disappear. */
+    private boolean isTooEarlyToJudge(Report report, Observation now) {
+        boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
+        return hasHold
+                && now.nanos() - observesSinceNanos.getAsLong()
+                        < now.notifyHold().toNanos();
+    }
 
-/** Returns the most severe report of each key, and the most severe keys first. */
+    /** Returns the most severe report of each key, and the most severe keys first. */
     private static Map<AlertKey, Report> byKey(Stream<Report> reports) {
         Map<AlertKey, Report> byKey = new LinkedHashMap<>();
         reports.sorted(MOST_SEVERE_FIRST).forEach(each -> byKey.putIfAbsent(each.key(), each));
@@ -153,23 +156,30 @@ return hasHold && now.nanos() - observesSinceNanos.getAsLong() < now.notifyHold(
         Map<AlertKey, Long> absent = new HashMap<>();
         Map<AlertKey, EndReason> ended = new LinkedHashMap<>();
         for (Report alert : open.values()) {
-AlertKey key = alert.key();
-Problem rest = reported.get(key);
-boolean persists = rest == null ? mayBeHidden(alert, codes) : rest.severity() != Severity.INFO;
-if (persists) {
-continue;
-}
-long sinceNanos = absentSinceNanos.getOrDefault(key, now.nanos());
-absent.put(key, sinceNanos);
-if (isWarm && now.nanos() - sinceNanos >= SETTLE.toNanos()) {
-ended.put(key, rest == null ? EndReason.ENDED : EndReason.ofInformation(rest.code()));
-}
-}
-absentSinceNanos = absent;
+            AlertKey key = alert.key();
+            Problem rest = reported.get(key);
+            boolean persists = rest == null ? mayBeHidden(alert, codes) : rest.severity() != Severity.INFO;
+            if (persists) {
+                continue;
+            }
+            long sinceNanos = absentSinceNanos.getOrDefault(key, now.nanos());
+            absent.put(key, sinceNanos);
+            if (isWarm && now.nanos() - sinceNanos >= settleTime(key, reported).toNanos()) {
+                ended.put(key, rest == null ? EndReason.ENDED : EndReason.ofInformation(rest.code()));
+            }
+        }
+        absentSinceNanos = absent;
         return ended;
     }
 
-private static boolean mayBeHidden(Report alert, List<ProblemCode> reported) {
-return reported.stream().anyMatch(code -> AlertPolicy.hides(code, alert.problem().code()));
-}
+    private static boolean mayBeHidden(Report alert, List<ProblemCode> reported) {
+        return reported.stream()
+                .anyMatch(code -> AlertPolicy.hides(code, alert.problem().code()));
+    }
+
+    private static Duration settleTime(AlertKey key, Map<AlertKey, Problem> reported) {
+        boolean isInCrashLoop = key.code() == ProblemCode.SERVICE_DOWN
+                && reported.containsKey(new AlertKey(ProblemCode.SERVICE_CRASH_LOOP, key.subject()));
+        return isInCrashLoop ? SETTLE_IN_CRASH_LOOP : SETTLE;
+    }
 }

@@ -1,6 +1,7 @@
 package io.arewealive.core.alerts.rules;
 
 import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.event.Event;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -11,15 +12,17 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The alerts of a node that can store none, above all because it has no quorum. They exist only in its memory. Whatever else is wrong
+ * The alerts of a node that can store none, above all because it has no quorum. Whatever else is wrong
  * without a quorum is its cause or its consequence, so there is one alert, which names the cause. Not thread-safe.
  */
 public final class DirectAlerts {
@@ -31,6 +34,48 @@ public final class DirectAlerts {
     private boolean hasHadQuorum;
     private String lastSharedId = "";
     private final Set<NodeId> observers = new HashSet<>();
+    /** The number of the latest cluster event when each loss of the quorum was raised, by the id of its alert. */
+    private final Map<String, Long> lastEvents = new HashMap<>();
+
+    private final Set<String> falseAlarms = new HashSet<>();
+    private boolean isRestored;
+
+    /** Continues an alert that the previous process has sent. It stays open at least until this node has a quorum. */
+    public void restore(Alert alert) {
+        log = new AlertLog(1, 0, List.of(new Alert(alert.id(), 1, alert.report(), Optional.empty())));
+        isRestored = true;
+    }
+
+    /** Finds the losses of the quorum that only this node has observed. Call this after each {@link #step}. */
+    public void findFalseAlarms(ClusterStatus status, List<Event> events, Duration hold) {
+        Set<String> ids = log.alerts().stream().map(Alert::id).collect(Collectors.toSet());
+        lastEvents.keySet().retainAll(ids);
+        falseAlarms.retainAll(ids);
+        for (Alert alert : log.alerts()) {
+            if (alert.isOpen() && alert.isQuorumLoss()) {
+                lastEvents.putIfAbsent(
+                        alert.id(),
+                        events.isEmpty() ? 0 : events.get(events.size() - 1).number());
+            } else if (status.synced()) {
+                Long lastEvent = lastEvents.remove(alert.id());
+                if (lastEvent != null && QuorumGaps.wasOnlyPartitioned(status.viewerId(), lastEvent, events, hold)) {
+                    falseAlarms.add(alert.id());
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the alerts as one receiver should get them.
+     *
+     * @param sendersBefore the online nodes with that receiver that come before this one
+     */
+    public DirectDelivery.Input inputFor(List<NodeId> sendersBefore, boolean hasQuorum) {
+        // A node that has joined since the latest alert knows nothing of it.
+        boolean isFirst = sendersBefore.stream().noneMatch(observers::contains);
+        return new DirectDelivery.Input(
+                log, isFirst, hasQuorum ? new HashSet<>(lastEvents.keySet()) : Set.of(), new HashSet<>(falseAlarms));
+    }
 
     /**
      * Evaluates the status.
@@ -40,6 +85,9 @@ public final class DirectAlerts {
      */
     public void step(ClusterStatus status, Observation now, String logEnd) {
         noteQuorum(status);
+        if (isRestored && !hasHadQuorum) {
+            return;
+        }
         // A node that starts waits for the others, as after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
         var observation = new Observation(problems(status, now.problems()), hold, now.nanos(), now.time());
@@ -115,10 +163,5 @@ public final class DirectAlerts {
 
     public AlertLog log() {
         return log;
-    }
-
-    /** Returns whether a node has observed the cause of the latest alert. One that has come since knows nothing of it. */
-    public boolean isKnownTo(NodeId node) {
-        return observers.contains(node);
     }
 }

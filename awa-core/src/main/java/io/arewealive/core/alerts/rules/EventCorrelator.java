@@ -41,7 +41,7 @@ public record EventCorrelator(List<Event> events) {
         for (int i = about.size() - 1; i >= 0; i--) {
             Event event = about.get(i);
             boolean isLatest = i == about.size() - 1;
-if (!isLatest && event.time().isBefore(begin)) {
+            if (!isLatest && event.time().isBefore(begin)) {
                 break;
             }
             Optional<AlertDetails> alert = AlertDetails.of(event);

@@ -2,16 +2,17 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Severity;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
 /** Measures how long problems have lasted, and reports the problems that have outlasted their hold. Not thread-safe. */
 final class HoldTimers {
 
@@ -31,8 +32,13 @@ final class HoldTimers {
      * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */
     List<Report> expired(Observation now, List<Problem> problems, Set<AlertKey> open, Predicate<Report> hasOwnEvent) {
-        Set<String> flapping = problems.stream().filter(each -> AlertPolicy.isFlapping(each.code())).map(Problem::subject).collect(Collectors.toSet());
-        Predicate<Report> isConfirmed = report -> !flapping.contains(report.problem().subject()) && (open.contains(report.key()) || hasOwnEvent.test(report));
+        Set<String> flapping = problems.stream()
+                .filter(each -> AlertPolicy.isFlapping(each.code()))
+                .map(Problem::subject)
+                .collect(Collectors.toSet());
+        Predicate<Report> isConfirmed =
+                report -> !flapping.contains(report.problem().subject())
+                        && (open.contains(report.key()) || hasOwnEvent.test(report));
         Map<Threshold, Start> next = new HashMap<>();
         List<Report> due = new ArrayList<>();
         for (Problem problem : problems) {
@@ -53,10 +59,12 @@ final class HoldTimers {
     }
 
     private static boolean canAlert(Problem problem) {
-        return problem.severity() != Severity.INFO && AlertPolicy.of(problem.code()).hold() != AlertPolicy.Hold.NEVER;
+        return problem.severity() != Severity.INFO
+                && AlertPolicy.of(problem.code()).hold() != AlertPolicy.Hold.NEVER;
     }
 
-    private static boolean hasExpired(Report report, Duration lasted, Duration notifyHold, Predicate<Report> isConfirmed) {
+    private static boolean hasExpired(
+            Report report, Duration lasted, Duration notifyHold, Predicate<Report> isConfirmed) {
         AlertPolicy.Hold hold = AlertPolicy.of(report.problem().code()).hold();
         Duration beyondHold = lasted.minus(hold.with(notifyHold));
         if (beyondHold.isNegative()) {
@@ -67,6 +75,7 @@ final class HoldTimers {
     }
 
     private Start carryOver(Threshold threshold, Observation now, Map<Threshold, Start> next) {
-        return next.computeIfAbsent(threshold, same -> running.getOrDefault(threshold, new Start(now.nanos(), now.time())));
+        return next.computeIfAbsent(
+                threshold, same -> running.getOrDefault(threshold, new Start(now.nanos(), now.time())));
     }
 }

@@ -7,8 +7,21 @@ import java.util.List;
 /** One message to a receiver. */
 public sealed interface Notice {
 
+    /** Returns the alerts that it raises or clears. */
+    default List<Alert> transitions() {
+        return List.of();
+    }
+
+    /** The cluster has a quorum. */
+    record Heartbeat() implements Notice {}
+
     /** An alert was raised, or cleared. */
-    record Transition(Alert alert) implements Notice {}
+    record Transition(Alert alert) implements Notice {
+        @Override
+        public List<Alert> transitions() {
+            return List.of(alert);
+        }
+    }
 
     /** Cluster events, for a receiver that asks for them. */
     record Events(List<Event> events) implements Notice {}

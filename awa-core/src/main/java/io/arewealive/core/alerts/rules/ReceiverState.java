@@ -3,27 +3,27 @@ package io.arewealive.core.alerts.rules;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides what this node sends to one receiver, one message at a time, from its {@link DirectAlerts} and from the cluster's log. Not thread-safe. */
 public final class ReceiverState {
-    private static final long DIRECT_EPOCH = 1;
     private static final Duration MAX_SEND_TIME = Duration.ofMinutes(1);
 
-    private final Severity minimum;
     private final Delivery ofCluster = new Delivery();
-    private final Delivery direct = new Delivery();
+    private final DirectDelivery direct;
+    private final SkippedMessages skipped = new SkippedMessages();
     private final SendPace pace;
     private Optional<Sending> sending = Optional.empty();
     private Optional<String> failure = Optional.empty();
-    private Optional<String> rejection = Optional.empty();
 
-    /** The direct transitions up to this one were left to another node. */
-    private long skipped;
+    private enum Source {
+        DIRECT,
+        CLUSTER,
+        SKIPPED
+    }
 
-    private boolean hasAnnounced;
-
-    private record Sending(Delivery delivery, Delivery.Step step, long sinceNanos) {}
+    private record Sending(Source source, Delivery.Step step, long sinceNanos) {}
 
     /**
      * The stored alerts or events, as a node with a quorum sees them.
@@ -34,68 +34,96 @@ public final class ReceiverState {
 
     /** @param minimum the lowest severity that the receiver asks for */
     public ReceiverState(Severity minimum, long nowNanos) {
-        this.minimum = minimum;
+        this.direct = new DirectDelivery(minimum);
         this.pace = new SendPace(nowNanos);
     }
 
-    /**
-     * Returns the notice to send now. The caller reports the outcome.
-     *
-     * @param isFirst whether no online node that knows the direct alerts, and has this receiver, comes before this one
-     */
-    public Optional<Notice> next(
-            AlertLog directLog, boolean isFirst, Optional<Stored> stored, long nowNanos, Instant now) {
-        var ofNode = new AlertBacklog(directLog, DIRECT_EPOCH, minimum);
-        followDirect(ofNode, isFirst);
+    /** Continues what the previous process has left unfinished for the receiver with this id. */
+    public void restore(LocalAlertState saved, String receiver, long nowNanos) {
+        if (saved.sentTo().contains(receiver)) {
+            saved.sent().ifPresent(direct::restore);
+        }
+        if (saved.awaitingSummary().contains(receiver)) {
+            skipped.add(List.of(), "it rejected a message before this node was restarted", nowNanos);
+        }
+    }
+
+    /** Returns the notice to send now. The caller reports the outcome. */
+    public Optional<Notice> next(DirectDelivery.Input ofNode, Optional<Stored> stored, long nowNanos, Instant now) {
+        direct.follow(ofNode);
         stored.ifPresent(each -> ofCluster.follow(each.position(), each.backlog()));
-        boolean isDirectPending = hasAnnounced && direct.isPending(ofNode);
-        if (!isDirectPending
-                && stored.filter(each -> !ofCluster.isPending(each.backlog())).isPresent()) {
+        boolean isUpToDate = !direct.isPending()
+                && stored.isPresent()
+                && !ofCluster.isPending(stored.get().backlog());
+        if (isUpToDate) {
             failure = Optional.empty(); // another node has delivered it
         }
         long allowance = pace.allowance(nowNanos);
         if (sending.isPresent() || allowance <= 0) {
             return Optional.empty();
         }
-        if (isDirectPending) {
-            sending = direct.next(ofNode, 0, Long.MAX_VALUE, nowNanos, now)
-                    .map(step -> new Sending(direct, step, nowNanos));
-        } else {
-            sending = stored.flatMap(each -> ofCluster.next(each.backlog(), each.rank(), allowance, nowNanos, now))
-                    .map(step -> new Sending(ofCluster, step, nowNanos));
+        if (direct.isPending()) {
+            sending = direct.next(nowNanos, now).map(step -> new Sending(Source.DIRECT, step, nowNanos));
+        } else if (stored.isPresent()) {
+            sending = ofCluster
+                    .next(stored.get().backlog(), stored.get().rank(), allowance, nowNanos, now)
+                    .map(step -> new Sending(Source.CLUSTER, step, nowNanos));
+        }
+        if (isUpToDate) {
+            Position position = stored.orElseThrow().position();
+            sending = skipped.summary(nowNanos, now)
+                    .map(summary -> new Sending(Source.SKIPPED, new Delivery.Step(summary, position), nowNanos));
         }
         return sending.map(each -> each.step().notice());
     }
 
-    /** A node that has been the first one at any time of an episode announces all of it, so that no alarm stays without its recovery. */
-    private void followDirect(AlertBacklog backlog, boolean isFirst) {
-        direct.follow(new Position(DIRECT_EPOCH, skipped), backlog);
-        hasAnnounced |= isFirst && direct.isPending(backlog);
-        if (backlog.log().open().isEmpty() && !(hasAnnounced && direct.isPending(backlog))) {
-            hasAnnounced = false;
-            skipped = backlog.log().last();
+    /** Records the outcome of the notice that {@link #next} has returned. */
+    public void completed(SendResult result, long nowNanos) {
+        Sending done = sending.orElseThrow();
+        sending = Optional.empty();
+        boolean isRejected = result.status() == SendResult.Status.REJECTED;
+        if (!result.isDelivered() && !isRejected) {
+            failure = result.failure();
+            pace.failed(result.retryAfter(), nowNanos);
+            if (done.source() == Source.DIRECT && result.status() == SendResult.Status.UNCONFIRMED) {
+                direct.mayHaveArrived(done.step());
+            }
+            return;
+        }
+        failure = Optional.empty();
+        pace.delivered(!(done.step().notice() instanceof Notice.Events), nowNanos);
+        if (isRejected) {
+            skip(done, result.failure().orElse(""), nowNanos);
+        } else {
+            advance(done);
         }
     }
 
-    /**
-     * Records that the receiver has accepted the notice.
-     *
-     * @param rejected which recipients of a mail the server has rejected for good
-     */
-    public void delivered(Optional<String> rejected, long nowNanos) {
-        boolean isForProgram = sending.filter(each -> each.step().notice() instanceof Notice.Events)
-                .isPresent();
-        sending.ifPresent(each -> each.delivery().delivered(each.step()));
-        sending = Optional.empty();
-        failure = Optional.empty();
-        rejection = rejected;
-        pace.delivered(!isForProgram, nowNanos);
+    private void skip(Sending rejected, String cause, long nowNanos) {
+        if (rejected.source() == Source.SKIPPED) {
+            skipped.summaryRejected(cause, nowNanos);
+        } else {
+            advance(rejected);
+            skipped.add(rejected.step().notice().transitions(), cause, nowNanos);
+        }
     }
 
-    public void failed(String cause, long nowNanos) {
-        sending = Optional.empty();
-        failure = Optional.of(cause);
-        pace.failed(nowNanos);
+    private void advance(Sending done) {
+        skipped.update(done.step().notice().transitions());
+        switch (done.source()) {
+            case DIRECT -> direct.delivered(done.step());
+            case CLUSTER -> ofCluster.delivered(done.step());
+            case SKIPPED -> skipped.summaryDelivered();
+        }
+    }
+
+    /** Returns the direct alert whose recovery the receiver still needs. */
+    public Optional<Alert> unresolved() {
+        return direct.unresolved();
+    }
+
+    public boolean awaitsSummary() {
+        return skipped.cause().isPresent();
     }
 
     /** Returns the position that the cluster has yet to store in place of this one. */
@@ -107,11 +135,11 @@ public final class ReceiverState {
         return sending.isPresent();
     }
 
-    /** Returns why the receiver, or one of its recipients, does not get its messages. */
+    /** Returns why the receiver does not get its messages. */
     public Optional<String> failure(long nowNanos) {
         return sending.filter(each -> nowNanos - each.sinceNanos() > MAX_SEND_TIME.toNanos())
                 .map(any -> "it has not completed its response for more than a minute")
                 .or(() -> failure)
-                .or(() -> rejection);
+                .or(skipped::cause);
     }
 }

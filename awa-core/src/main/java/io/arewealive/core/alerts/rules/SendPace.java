@@ -33,8 +33,8 @@ public final class SendPace {
         pauseNanos = MIN_PAUSE_NANOS;
     }
 
-    public void failed(long nowNanos) {
-        retryAtNanos = nowNanos + pauseNanos;
+    public void failed(Duration minimumPause, long nowNanos) {
+        retryAtNanos = nowNanos + Math.max(pauseNanos, minimumPause.toNanos());
         pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
     }
 }

@@ -40,7 +40,7 @@ public final class CommandEnvironment {
                 .map(each -> each.info().host() + ":" + each.ties().port())
                 .collect(Collectors.joining(" "));
         return Map.of(
-                "AWA_SERVICE_PORT", service.handling().port(),
+                "AWA_SERVICE_PORT", service.handling().endpoint().port(),
                 "AWA_OTHER_SERVICE", other.map(Level::nameIn).orElse(""),
                 "AWA_OTHER_HOST", record.map(each -> each.info().host()).orElse(""),
                 "AWA_OTHER_PORT", record.map(each -> each.ties().port()).orElse(""),

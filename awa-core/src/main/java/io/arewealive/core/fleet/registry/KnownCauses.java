@@ -1,25 +1,24 @@
 package io.arewealive.core.fleet.registry;
 
-import io.arewealive.core.fleet.service.Prober;
-import io.arewealive.core.problems.TargetFacts;
-import io.arewealive.core.problems.Mutes;
-import io.arewealive.core.problems.TargetFacts.HostNode;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Observation.Presence;
+import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
+import io.arewealive.core.problems.Mutes;
+import io.arewealive.core.problems.TargetFacts;
+import io.arewealive.core.problems.TargetFacts.HostNode;
 import io.arewealive.core.records.StoredRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,35 +42,59 @@ public final class KnownCauses {
     public static Optional<String> findCause(
             String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
         return Mutes.causeOf(facts(key, host, snapshot, status, now), now);
-}
+    }
 
-private static TargetFacts facts(String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
-boolean isCheck = Level.of(key) == Level.CHECKS;
-String checkedNode = isCheck ? LocalCheck.of(key).node() : "";
-return new TargetFacts(
-intent(key, snapshot, now),
-acknowledgement(key, snapshot),
-dependency(key, host, snapshot, now),
-nodes(status, node -> isCheck ? node.name().equals(checkedNode) : ServiceHosts.isOf(node, host)),
-nodes(status, node -> !isCheck && canProbe(node, key, snapshot)),
-ServiceHosts.isLoopback(host),
-snapshot.state(key).filter(record -> record.code() != StateCode.RUNNING && !record.suppressed()).map(ServiceRecord::since),
-() -> !isCheck && answers(host, snapshot, status));
-}
+    /**
+     * Returns the cause if a service that was monitored before a reboot has not run since.
+     *
+     * @param lastHealthy when this node last saw it running, or any earlier time
+     */
+    public static Optional<String> findStartup(
+            String key, Instant lastHealthy, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
+        ServiceRecord record = snapshot.state(key).orElse(null);
+        if (record == null || Level.of(key) != Level.SERVICES) {
+            return Optional.empty();
+        }
+        Instant stored = record.code() == StateCode.RUNNING ? record.since() : record.monitoredSince();
+        return Mutes.startupGrace(
+                facts(key, record.info().host(), snapshot, status, now),
+                stored.isAfter(lastHealthy) ? stored : lastHealthy,
+                now);
+    }
 
-private static Optional<String> acknowledgement(String key, RegistrySnapshot snapshot) {
-return snapshot.desiredState(key).acknowledgement().filter(seen -> since(key, snapshot).equals(Optional.of(seen.since()))).map(seen -> "acknowledged by " + seen.by());
-}
+    private static TargetFacts facts(
+            String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
+        boolean isCheck = Level.of(key) == Level.CHECKS;
+        String checkedNode = isCheck ? LocalCheck.of(key).node() : "";
+        return new TargetFacts(
+                intent(key, snapshot, now),
+                acknowledgement(key, snapshot),
+                dependency(key, host, snapshot, now),
+                nodes(status, node -> isCheck ? node.name().equals(checkedNode) : ServiceHosts.isOf(node, host)),
+                nodes(status, node -> !isCheck && canProbe(node, key, snapshot)),
+                ServiceHosts.isLoopback(host),
+                snapshot.state(key)
+                        .filter(record -> record.code() != StateCode.RUNNING && !record.suppressed())
+                        .map(ServiceRecord::since),
+                () -> !isCheck && answers(host, snapshot, status));
+    }
 
-private static Optional<String> dependency(String key, String host, RegistrySnapshot snapshot, Instant now) {
-return switch (Level.of(key)) {
-case SERVICES -> instance(host, snapshot);
-case CHECKS -> failedDependencyOf(key, snapshot).or(() -> ofRepairedService(key, snapshot, now));
-case INSTANCES -> Optional.empty();
-};
-}
+    private static Optional<String> acknowledgement(String key, RegistrySnapshot snapshot) {
+        return snapshot.desiredState(key)
+                .acknowledgement()
+                .filter(seen -> since(key, snapshot).equals(Optional.of(seen.since())))
+                .map(seen -> "acknowledged by " + seen.by());
+    }
 
-/** Returns why a target need not run now. */
+    private static Optional<String> dependency(String key, String host, RegistrySnapshot snapshot, Instant now) {
+        return switch (Level.of(key)) {
+            case SERVICES -> instance(host, snapshot);
+            case CHECKS -> failedDependencyOf(key, snapshot).or(() -> ofRepairedService(key, snapshot, now));
+            case INSTANCES -> Optional.empty();
+        };
+    }
+
+    /** Returns why a target need not run now. */
     private static Optional<String> intent(String key, RegistrySnapshot snapshot, Instant now) {
         DesiredServiceState desired = snapshot.desiredState(key);
         return desired.maintenanceAt(now)
@@ -146,14 +169,17 @@ case INSTANCES -> Optional.empty();
     }
 
     private static List<HostNode> nodes(ClusterStatus status, Predicate<NodeStatus> isSelected) {
-return status.nodes().stream().filter(isSelected).map(KnownCauses::describe).toList();
-}
+        return status.nodes().stream()
+                .filter(isSelected)
+                .map(KnownCauses::describe)
+                .toList();
+    }
 
-static HostNode describe(NodeStatus node) {
-return new HostNode(node, OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
-}
+    static HostNode describe(NodeStatus node) {
+        return new HostNode(node, OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
+    }
 
-/** Returns whether an online node gets an answer from a service or machine on this host, even a refusal. */
+    /** Returns whether an online node gets an answer from a service or machine on this host, even a refusal. */
     private static boolean answers(String host, RegistrySnapshot snapshot, ClusterStatus status) {
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE)
@@ -166,7 +192,10 @@ return new HostNode(node, OfflineReason.of(node.reason()) == OfflineReason.DID_N
     }
 
     private static boolean canProbe(NodeStatus node, String key, RegistrySnapshot snapshot) {
-StoredRecord<Prober> stored = snapshot.probers().get(node.id().toString());
-return stored != null && stored.record().filter(prober -> prober.services().contains(key)).isPresent();
-}
+        StoredRecord<Prober> stored = snapshot.probers().get(node.id().toString());
+        return stored != null
+                && stored.record()
+                        .filter(prober -> prober.services().contains(key))
+                        .isPresent();
+    }
 }

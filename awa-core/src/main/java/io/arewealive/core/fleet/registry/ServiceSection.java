@@ -1,6 +1,5 @@
 package io.arewealive.core.fleet.registry;
 
-import io.arewealive.core.problems.Mutes;
 import io.arewealive.check.CheckStatus;
 import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
@@ -14,6 +13,7 @@ import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.fleet.service.Ties;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
@@ -316,13 +316,21 @@ public final class ServiceSection {
                 isKnown && record.code() == StateCode.RUNNING && step.isEmpty()
                         ? Optional.empty()
                         : KnownCauses.findCause(key, info.host(), page, status, actions.now())
-                                .or(() -> Optional.of("its known cause has ended, and it has not been probed since")
-                                        .filter(any -> isKnown
-                                                && step.isEmpty()
-                                                && record.suppressed()
-                                                && !record.flapping())),
+                                .or(() -> isKnown && step.isEmpty()
+                                        ? remainingCause(key, record, page, status, actions.now())
+                                        : Optional.empty()),
                 actions(key, actions),
                 record.monitoredSince());
+    }
+
+    /** A failure stays muted until the node that probes it has decided otherwise. */
+    private static Optional<String> remainingCause(
+            String key, ServiceRecord record, RegistrySnapshot page, ClusterStatus status, Instant now) {
+        if (!record.suppressed() || record.flapping()) {
+            return Optional.empty();
+        }
+        return Optional.of(KnownCauses.findStartup(key, Instant.EPOCH, page, status, now)
+                .orElse("its known cause has ended, and it has not been probed since"));
     }
 
     /** The state became unknown with the loss of the check's node, or of the last node that could monitor it or form a quorum. */

@@ -39,20 +39,21 @@ final class UnreliableStates {
                 .toList();
     }
 
-    /** A service that is restarted at once is down too briefly for an alert. While it is down, it has that problem instead. */
+    /** A service that is restarted at once is down too briefly for an alert. A crash loop is also reported while the service is down. */
     static List<Problem> restarted(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
         Map<String, ServiceRecord> recent = new TreeMap<>();
         page.restarts().forEach((key, stored) -> {
             ServiceRecord record = records.get(key);
-            if (record != null
-                    && stored.record()
-                            .filter(each -> each.shownUntil().isAfter(now))
-                            .isPresent()) {
+            RestartRecord restarts = stored.record().orElse(null);
+            if (record == null || restarts == null || !restarts.shownUntil().isAfter(now)) {
+                return;
+            }
+            if (restarts.isCrashLoop() || record.code() == StateCode.RUNNING) {
                 recent.put(key, record);
             }
         });
-        return unexplained(recent, record -> record.code() == StateCode.RUNNING, page, status, now)
+        return unexplained(recent, any -> true, page, status, now)
                 .flatMap(key -> page.restarts(key).map(restarts -> restarted(key, restarts)).stream())
                 .toList();
     }
@@ -60,10 +61,11 @@ final class UnreliableStates {
     private static Problem restarted(String key, RestartRecord restarts) {
         int count = restarts.series().count();
         return new Problem(
-                ProblemCode.SERVICE_RESTARTED,
+                restarts.isCrashLoop() ? ProblemCode.SERVICE_CRASH_LOOP : ProblemCode.SERVICE_RESTARTED,
                 Severity.WARNING,
                 subject(key),
-                "it runs again after " + (count == 1 ? "a restart" : count + " restarts in a row, the last") + " by "
+                (restarts.isCrashLoop() ? "it keeps failing, with " : "it runs again after ")
+                        + (count == 1 ? "a restart" : count + " restarts in a row, the last") + " by "
                         + restarts.node() + " at " + restarts.series().last().truncatedTo(ChronoUnit.SECONDS)
                         + "; it had failed: " + restarts.reason(),
                 "see its own log for the cause; this warning ends at "

@@ -35,6 +35,7 @@ final class StateReports {
     private final boolean mayStop;
     private Flapping flapping = Flapping.NONE;
     private Optional<StateCode> lastCode = Optional.empty();
+    private Instant lastHealthy = Instant.EPOCH;
     private boolean isChangeExpected;
     private OptionalLong unexplainedSinceNanos = OptionalLong.empty();
     private OptionalLong lastRewriteNanos = OptionalLong.empty();
@@ -60,10 +61,10 @@ final class StateReports {
         Optional<ServiceRecord> before =
                 view.records().state(key).map(record -> record.withReplication(Optional.empty()));
         boolean isSame = before.filter(known -> known.code() == found.code()).isPresent();
-        Optional<String> cause = found.isHealthy()
-                ? Optional.empty()
-                : failedDependency.or(() -> KnownCauses.findCause(
-                        key, definition.info().host(), view.records(), view.status(), view.now()));
+        if (found.isHealthy()) {
+            lastHealthy = view.now();
+        }
+        Optional<String> cause = found.isHealthy() ? Optional.empty() : failedDependency.or(() -> findCause(view));
         boolean isSettled = isCauseSettled(isSame ? cause : RECENT_CAUSE, nanos);
         if (isSame && !isSettled && before.filter(ServiceRecord::suppressed).isPresent()) {
             cause = RECENT_CAUSE; // the problem may be about to end
@@ -88,13 +89,19 @@ final class StateReports {
                 new Ties(
                         hasHadNode(before, view),
                         isSwitchable(before, view),
-                        definition.handling().port()));
+                        definition.handling().endpoint().port()));
         boolean isNew =
                 before.isEmpty() && (definition.level() == Level.CHECKS ? !found.isHealthy() : !view.isStartingUp());
         return ServiceEvents.of(before, current, isNew, cause)
                 .filter(events -> before.isEmpty()
                         || events.notice().isPresent()
                         || mayRewrite(before.get(), events.record(), nanos));
+    }
+
+    private Optional<String> findCause(FleetView view) {
+        String key = definition.key();
+        return KnownCauses.findCause(key, definition.info().host(), view.records(), view.status(), view.now())
+                .or(() -> KnownCauses.findStartup(key, lastHealthy, view.records(), view.status(), view.now()));
     }
 
     private boolean isSwitchable(Optional<ServiceRecord> before, FleetView view) {

@@ -89,7 +89,8 @@ public final class TargetController {
     }
 
     /** Adds the result of a probe. Returns whether {@link #decide} should be called at once. */
-    public boolean observed(Observation found, long nanos, Instant now) {
+    public boolean observed(Observation result, long nanos, Instant now) {
+        Observation found = definition.handling().endpoint().describe(result);
         if (!repairs.observed(found, nanos, now)) {
             return false;
         }

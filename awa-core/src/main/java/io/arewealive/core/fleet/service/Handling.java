@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param action the action of a check
  * @param repairedService the name of the service that a check repairs
  * @param units asks systemd, if the commands of the service name units; the call blocks
- * @param port the port that commands get to know; empty if it is unknown
+ * @param endpoint the address for alerts, and the port for commands
  */
 public record Handling(
         Set<String> local,
@@ -24,7 +24,7 @@ public record Handling(
         Optional<CheckRepair> action,
         Optional<String> repairedService,
         Optional<Supplier<UnitState>> units,
-        String port) {
+        Endpoint endpoint) {
 
     public static final String PROBE = "probe";
     public static final Handling NONE = ofService(Set.of(), false, Optional.empty());
@@ -34,18 +34,20 @@ public record Handling(
     }
 
     public static Handling ofService(Set<String> local, boolean restarts, Optional<String> packageName) {
-        return new Handling(local, restarts, packageName, Optional.empty(), Optional.empty(), Optional.empty(), "");
+        return new Handling(
+                local, restarts, packageName, Optional.empty(), Optional.empty(), Optional.empty(), Endpoint.UNKNOWN);
     }
 
     public static Handling ofCheck(Optional<CheckRepair> action, Optional<String> repairedService) {
-        return new Handling(Set.of(), false, Optional.empty(), action, repairedService, Optional.empty(), "");
+        return new Handling(
+                Set.of(), false, Optional.empty(), action, repairedService, Optional.empty(), Endpoint.UNKNOWN);
     }
 
     public Handling withUnits(Supplier<UnitState> query) {
-        return new Handling(local, restarts, packageName, action, repairedService, Optional.of(query), port);
+        return new Handling(local, restarts, packageName, action, repairedService, Optional.of(query), endpoint);
     }
 
-    public Handling withPort(String other) {
+    public Handling withEndpoint(Endpoint other) {
         return new Handling(local, restarts, packageName, action, repairedService, units, other);
     }
 }

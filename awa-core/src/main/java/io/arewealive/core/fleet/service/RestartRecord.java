@@ -24,8 +24,12 @@ public record RestartRecord(Repetitions series, String node, String reason) {
         return Duration.between(series.last(), now).abs().compareTo(pause) < 0;
     }
 
+    public boolean isCrashLoop() {
+        return series.areTooMany(series.last());
+    }
+
     /** Returns until when the restarts are a problem. */
     public Instant shownUntil() {
-        return series.last().plus(series.areTooMany(series.last()) ? Repetitions.GAP : SHOWN);
+        return series.last().plus(isCrashLoop() ? Repetitions.GAP : SHOWN);
     }
 }

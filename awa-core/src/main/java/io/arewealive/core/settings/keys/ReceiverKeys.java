@@ -13,7 +13,19 @@ public final class ReceiverKeys {
     /** How a receiver gets its alerts. */
     public enum Kind {
         WEBHOOK,
-        MAIL
+        MAIL,
+        HEARTBEAT
+    }
+
+    /** The request body of a webhook. */
+    public enum Format {
+        AWA,
+        SLACK,
+        MATTERMOST,
+        TEAMS,
+        GOOGLE_CHAT,
+        DISCORD,
+        PAGERDUTY
     }
 
     public static final String RECEIVERS = "awa.receivers.";
@@ -22,7 +34,7 @@ public final class ReceiverKeys {
     static final KeySpec<URI> URL = KeySpec.of(
                     RECEIVERS + "NAME.url",
                     ValueTypes.url(),
-                    "URL of a webhook, or the mail server: smtps://HOST or smtp://HOST.")
+                    "URL of a webhook or heartbeat, or the mail server: smtps://HOST or smtp://HOST.")
             .asSecret();
     static final KeySpec<Severity> SEVERITY = KeySpec.of(
                     RECEIVERS + "NAME.severity",
@@ -34,24 +46,66 @@ public final class ReceiverKeys {
     static final KeySpec<List<String>> TO =
             KeySpec.of(RECEIVERS + "NAME.to", ValueTypes.mailAddresses(), "Recipients of the mails.");
     static final KeySpec<String> USER = KeySpec.of(
-            RECEIVERS + "NAME.user", ValueTypes.word("a user of the server"), "User name at the mail server.");
+            RECEIVERS + "NAME.user",
+            ValueTypes.word("a user of the server"),
+            "User name for the mail server, or for HTTP Basic authentication.");
     static final KeySpec<String> PASSWORD = KeySpec.of(
                     RECEIVERS + "NAME.password", ValueTypes.text("a password"), "Password of NAME.user.")
             .asSecret();
     static final KeySpec<Path> TRUST = KeySpec.of(
                     RECEIVERS + "NAME.trust",
                     ValueTypes.path("a PEM file"),
-                    "Certificate of the mail server, or of the authority that signed it.")
+                    "Certificate of the server, or of the authority that signed it.")
             .documentedDefault("the certificates that Java trusts");
     static final KeySpec<Duration> TIMEOUT = KeySpec.of(
                     RECEIVERS + "NAME.timeout",
                     ValueTypes.duration("1s", "1m"),
-                    "Time limit for each response of the mail server.")
-            .documentedDefault("10s");
+                    "Time limit for each response of the server.")
+            .documentedDefault("10s for mail, otherwise 12s");
+    static final KeySpec<Format> FORMAT = KeySpec.of(
+                    RECEIVERS + "NAME.format",
+                    ValueTypes.choice(Format.class),
+                    "Service for which the messages of a webhook are formatted.")
+            .documentedDefault("awa");
+    static final KeySpec<String> ROUTING_KEY = KeySpec.of(
+                    RECEIVERS + "NAME.routing-key",
+                    ValueTypes.word("an integration key"),
+                    "Integration key for the format pagerduty.")
+            .asSecret();
+    static final KeySpec<String> AUTHORIZATION = KeySpec.of(
+                    RECEIVERS + "NAME.authorization",
+                    ValueTypes.text("a header value, such as Bearer TOKEN"),
+                    "Authorization header of a webhook or heartbeat.")
+            .asSecret();
+    static final KeySpec<String> PROXY = KeySpec.of(
+                    RECEIVERS + "NAME.proxy",
+                    ValueTypes.word("HOST:PORT or http://HOST:PORT"),
+                    "HTTP proxy for a webhook or heartbeat.")
+            .documentedDefault("the proxy settings of Java")
+            .asSecret();
+    static final KeySpec<Boolean> STARTTLS = KeySpec.of(
+                    RECEIVERS + "NAME.starttls",
+                    ValueTypes.flag(),
+                    "Whether mail to smtp://HOST requires STARTTLS even without a user.")
+            .documentedDefault("false");
 
     private ReceiverKeys() {}
 
     static List<KeySpec<?>> all() {
-        return List.of(KIND, URL, SEVERITY, FROM, TO, USER, PASSWORD, TRUST, TIMEOUT);
+        return List.of(
+                KIND,
+                URL,
+                SEVERITY,
+                FROM,
+                TO,
+                USER,
+                PASSWORD,
+                TRUST,
+                TIMEOUT,
+                FORMAT,
+                ROUTING_KEY,
+                AUTHORIZATION,
+                PROXY,
+                STARTTLS);
     }
 }

@@ -26,7 +26,9 @@ public final class DataDirectory implements AutoCloseable {
     private static final String LOG = "log";
     private static final String OUTDATED = "outdated";
     private static final String TIE_BREAKER_RECORD = "witness-record";
+    private static final String ALERT_STATE = "alert-state";
     private static final int MAX_MESSAGE_BYTES = 4096;
+    private static final int MAX_TEXT_BYTES = 64 << 10;
 
     private final Optional<Path> path;
     private final Optional<DirectoryLock> lock;
@@ -212,16 +214,26 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Stores a tie-breaker record, which is one line; durable when this returns. */
     public synchronized void tieBreakerRecord(String record) throws IOException {
-        byte[] text = (record + "\n").getBytes(StandardCharsets.UTF_8);
-        AtomicFile.create(
-                disk,
-                TIE_BREAKER_RECORD + ".tmp",
-                TIE_BREAKER_RECORD,
-                made -> disk.write(made, 0, text, 0, text.length));
+        storeLine(TIE_BREAKER_RECORD, record);
+    }
+
+    /** Returns the text that was last passed to {@link #storeAlertState}. */
+    public synchronized Optional<String> alertState() throws IOException {
+        return disk.list().contains(ALERT_STATE) ? Optional.of(text(disk, ALERT_STATE)) : Optional.empty();
+    }
+
+    /** Stores what the alerts need after a restart; durable when this returns. */
+    public synchronized void storeAlertState(String state) throws IOException {
+        storeLine(ALERT_STATE, state);
+    }
+
+    private void storeLine(String name, String line) throws IOException {
+        byte[] text = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        AtomicFile.create(disk, name + ".tmp", name, made -> disk.write(made, 0, text, 0, text.length));
     }
 
     private static String text(Disk disk, String name) throws IOException {
-        int length = (int) Math.min(disk.size(name), MAX_MESSAGE_BYTES);
+        int length = (int) Math.min(disk.size(name), MAX_TEXT_BYTES);
         String text = new String(disk.read(name, 0, length), StandardCharsets.UTF_8).strip();
         disk.release(name);
         return text;

@@ -4,15 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.alerts.Receiver.Result;
+import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.EndReason;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.senders.Webhook;
+import io.arewealive.core.senders.Mail;
+import io.arewealive.core.senders.Mailer;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ConfigFixture;
 import io.arewealive.core.settings.ReceiverSettings;
@@ -46,7 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a mail server and a web server receive, and which of their answers count as a delivery. */
 class ChannelsIT {
 
-    private static final Result DELIVERED = new Result(true, Optional.empty());
+    private static final SendResult DELIVERED = SendResult.DELIVERED;
     private static final String OPS = "ops@shop.test";
     private static final String NIGHT = "night@shop.test";
 
@@ -60,7 +63,9 @@ class ChannelsIT {
                 id,
                 1,
                 new Report(new Problem(ProblemCode.NODE_OFFLINE, severity, "db-3", text, "start it"), Statuses.NOON),
-                isOpen ? Optional.empty() : Optional.of(new Alert.End(2, Statuses.NOON, EndReason.ENDED)));
+                isOpen
+                        ? Optional.empty()
+                        : Optional.of(new Alert.End(2, Statuses.NOON.plusSeconds(171), EndReason.ENDED)));
     }
 
     private static Message message(String id, boolean isOpen) {
@@ -71,7 +76,7 @@ class ChannelsIT {
         var settings =
                 new HashMap<>(Map.of("url", smtp.url(), "from", "awa@shop.test", "to", recipients, "timeout", "1m"));
         settings.putAll(further);
-        return new MailChannel(new ReceiverSettings("ops", settings), InstantSource.fixed(Statuses.NOON));
+        return new MailChannel(new ReceiverSettings("ops", settings), OPS, InstantSource.fixed(Statuses.NOON));
     }
 
     private MimeMessage received(int index) throws MessagingException {
@@ -104,7 +109,10 @@ class ChannelsIT {
         assertNull(received(0).getHeader("In-Reply-To"));
         assertEquals("<awa.a.cleared.ops@shop>", received(1).getMessageID());
         assertEquals(received(0).getMessageID(), received(1).getHeader("In-Reply-To", ""));
-        assertFalse(received(1).getContent().toString().contains("Remedy"));
+        assertFalse(received(1).getContent().toString().matches("(?s).*(Remedy|critical).*"));
+        assertEquals(
+                "AWA shop, resolved after 2m 46s: db-3 (was: offline)",
+                received(1).getSubject());
     }
 
     @Test
@@ -139,9 +147,9 @@ class ChannelsIT {
         assertEquals(10, listed(0).size());
         assertEquals("- critical: db-3: p11", listed(0).get(0));
         assertEquals(
-                "AWA shop, cleared: alerts: 0 open; 2 raised and 1 cleared",
+                "AWA shop, no open alerts: alerts: 0 open; 2 raised and 1 cleared",
                 received(1).getSubject());
-        assertEquals(List.of("- cleared: db-3: p0"), listed(1));
+        assertEquals(List.of("- resolved after 2m 46s: db-3 (was: p0)"), listed(1));
     }
 
     private List<String> listed(int index) throws Exception {
@@ -153,35 +161,68 @@ class ChannelsIT {
                 .toList();
     }
 
+    private Mailer mailer() {
+        return new ReceiverSettings(
+                        "ops", Map.of("url", smtp.url(), "from", OPS, "to", OPS + "," + NIGHT, "timeout", "1m"))
+                .mailer(InstantSource.system());
+    }
+
+    private static Mail mail(String id) {
+        return new Mail("<" + id + "@shop>", Optional.empty(), Statuses.NOON, "subject", "text");
+    }
+
     @ParameterizedTest
-    @CsvSource({"250, 550, true", "250, 500, true", "250, 450, false", "550, 550, false", "550, 450, false"})
-    void mailCountsIfOneRecipientHasItAndNoOtherCanStillGetIt(int first, int second, boolean isDelivered) {
-        smtp.setReply(OPS, first + " first");
-        smtp.setReply(NIGHT, second + " second");
-        Result result = mailTo(OPS + "," + NIGHT, Map.of()).send(message("a", true));
+    @CsvSource({"250, 250, true, 0", "250, 451, false, 0", "450, 250, false, 0", "550, 250, false, 10"})
+    void mailCountsOnlyIfTheServerHasAcceptedItForThisRecipient(
+            int recipient, int data, boolean isDelivered, int pause) {
+        smtp.setReply(OPS, recipient + " recipient");
+        smtp.setReply("DATA", data + " message");
+
+        SendResult result = mailTo(OPS + "," + NIGHT, Map.of()).send(message("a", true));
 
         assertEquals(isDelivered, result.isDelivered());
-        assertTrue(result.failure().orElseThrow().contains(NIGHT + ": " + second), result::toString);
+        assertEquals(Duration.ofMinutes(pause), result.retryAfter());
+    }
+
+    @Test
+    void deferredMessageIsRepeatedAlthoughOneAddressIsUnknown() throws Exception {
+        Mailer mailer = mailer();
+        smtp.setReply("DATA", "451 later");
+        assertThrows(MessagingException.class, () -> mailer.send(mail("a")));
+        smtp.setReply("DATA", "250 taken");
+
+        mailer.send(mail("a"));
+
+        assertEquals(List.of(OPS), smtp.delivered());
+    }
+
+    @Test
+    void requiredStartTlsNeedsNoLogin() {
+        SendResult result = mailTo(OPS, Map.of("starttls", "true")).send(message("a", true));
+
+        assertTrue(result.failure().orElseThrow().contains("STARTTLS"), result::toString);
+        assertEquals(List.of(), smtp.texts());
     }
 
     @ParameterizedTest
     @CsvSource({"250, a, false", "250, b, true", "550, a, true"})
-    void onlyARepetitionOmitsThoseWhoHaveTheMail(int first, String nextId, boolean isForBoth) {
-        MailChannel mail = mailTo(OPS + "," + NIGHT, Map.of());
+    void onlyARepetitionOmitsThoseWhoHaveTheMail(int first, String nextId, boolean isForBoth) throws Exception {
+        Mailer mailer = mailer();
         smtp.setReply(OPS, first + " first");
         smtp.setReply(NIGHT, "450 later");
-        mail.send(message("a", true));
+        mailer.send(mail("a"));
         smtp.delivered().clear();
         smtp.setReply(OPS, "250 ok");
         smtp.setReply(NIGHT, "250 ok");
 
-        assertEquals(DELIVERED, mail.send(message(nextId, true)));
+        assertEquals(Optional.empty(), mailer.send(mail(nextId)));
         assertEquals(List.of(isForBoth ? OPS + NIGHT : NIGHT), smtp.delivered());
     }
 
     @Test
     void passwordIsNotSentWithoutTls() {
-        Result result = mailTo(OPS, Map.of("user", "awa", "password", "secret")).send(message("a", true));
+        SendResult result =
+                mailTo(OPS, Map.of("user", "awa", "password", "secret")).send(message("a", true));
         assertFalse(result.isDelivered());
         assertTrue(result.failure().orElseThrow().contains("STARTTLS"), result::toString);
     }
@@ -191,9 +232,9 @@ class ChannelsIT {
     void webhookMustAnswerWithSuccess(int status, boolean isDelivered) {
         try (var server = new WebhookServer()) {
             server.answerWith(status);
-            var channel = new WebhookChannel(Webhook.of(new ReceiverSettings("ops", Map.of("url", server.url()))));
+            var channel = HttpReceiver.channel(Map.of("url", server.url()));
             assertEquals(
-                    isDelivered ? DELIVERED : new Result(false, Optional.of("127.0.0.1 answered " + status)),
+                    isDelivered ? DELIVERED : SendResult.failed("127.0.0.1 answered " + status),
                     channel.send(message("a", true)));
         }
     }
@@ -202,7 +243,7 @@ class ChannelsIT {
     void slowWebhookCountsAsDelivered() {
         try (var server = new WebhookServer()) {
             server.setLatency(Duration.ofMillis(4500));
-            var channel = new WebhookChannel(Webhook.of(new ReceiverSettings("ops", Map.of("url", server.url()))));
+            var channel = HttpReceiver.channel(Map.of("url", server.url()));
             assertEquals(DELIVERED, channel.send(message("a", true)));
         }
     }
@@ -219,25 +260,42 @@ class ChannelsIT {
                         "awa.receivers.ops.kind=Mail",
                         "awa.receivers.ops.url=" + smtp.url(),
                         "awa.receivers.ops.from=awa@shop.test",
-                        "awa.receivers.ops.to=" + OPS,
+                        "awa.receivers.ops.to=" + OPS + "," + NIGHT,
                         "awa.receivers.ops.timeout=1m",
                         severity.isEmpty() ? "" : "awa.receivers.ops.severity=" + severity)
                 .load();
         try (var threads = new Threads("n1", System::nanoTime)) {
             var receiver = new ConfiguredReceiver(
                     threads, config, ReceiverSettings.of(config).get(0), InstantSource.system());
-            var sent = new CompletableFuture<Result>();
-            receiver.send(new Notice.Transition(alert("a", minimum, "offline", true)), sent::complete);
-            Result result = sent.get(1, TimeUnit.MINUTES);
-            assertEquals(minimum, receiver.minimum());
+            var sent = new CompletableFuture<SendResult>();
+            receiver.destinations()
+                    .get(0)
+                    .send(new Notice.Transition(alert("a", minimum, "offline", true)), sent::complete);
+            SendResult result = sent.get(1, TimeUnit.MINUTES);
+            assertEquals(minimum, receiver.destinations().get(0).minimum());
             assertFalse(result.isDelivered());
             assertFalse(result.failure().orElseThrow().contains(smtp.url()), result::toString);
 
+            smtp.setReply(NIGHT, "250 ok");
+            var other = new CompletableFuture<SendResult>();
+            receiver.destinations()
+                    .get(1)
+                    .send(new Notice.Transition(alert("b", minimum, "offline", true)), other::complete);
+            assertEquals(DELIVERED, other.get(1, TimeUnit.MINUTES));
+            assertEquals(List.of(NIGHT), smtp.delivered());
+            assertEquals(
+                    2,
+                    receiver.destinations().stream()
+                            .map(Receiver::id)
+                            .distinct()
+                            .count());
             smtp.setReply(OPS, "250 ok");
-            assertEquals(DELIVERED, receiver.test());
+            assertEquals(Optional.empty(), receiver.test());
             receiver.close();
-            var late = new CompletableFuture<Result>();
-            receiver.send(new Notice.Transition(alert("a", minimum, "offline", true)), late::complete);
+            var late = new CompletableFuture<SendResult>();
+            receiver.destinations()
+                    .get(0)
+                    .send(new Notice.Transition(alert("a", minimum, "offline", true)), late::complete);
             assertFalse(late.get(1, TimeUnit.MINUTES).isDelivered());
         }
     }

@@ -2,10 +2,10 @@ package io.arewealive.core.alerts.receivers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.alerts.Receiver.Result;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.event.Event;
 import io.arewealive.spi.EventReceiver;
 import io.arewealive.status.Problem;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ExtensionReceiverTest implements EventReceiver {
 
     private final List<String> sent = new ArrayList<>();
-    private final List<Result> results = new ArrayList<>();
+    private final List<SendResult> results = new ArrayList<>();
     private final ExtensionReceiver receiver = new ExtensionReceiver("traps", this, Instant.EPOCH);
     private Supplier<Optional<String>> failure = Optional::empty;
 
@@ -60,7 +60,7 @@ class ExtensionReceiverTest implements EventReceiver {
                 results::add);
 
         assertEquals(List.of("a b c"), sent);
-        assertEquals(Collections.nCopies(2, new Result(true, Optional.empty())), results);
+        assertEquals(Collections.nCopies(2, SendResult.DELIVERED), results);
     }
 
     @Test
@@ -73,9 +73,7 @@ class ExtensionReceiverTest implements EventReceiver {
         receiver.send(new Notice.Transition(alert("a")), results::add);
 
         assertEquals(
-                List.of(
-                        new Result(false, Optional.of("no answer")),
-                        new Result(false, Optional.of("java.lang.IllegalStateException: closed"))),
+                List.of(SendResult.failed("no answer"), SendResult.failed("java.lang.IllegalStateException: closed")),
                 results);
     }
 }

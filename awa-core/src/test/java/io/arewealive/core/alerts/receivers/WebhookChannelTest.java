@@ -1,6 +1,7 @@
 package io.arewealive.core.alerts.receivers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.EndReason;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class WebhookChannelTest {
     private static final Instant TIME = Instant.parse("2026-11-20T12:00:00Z");
@@ -26,7 +29,7 @@ class WebhookChannelTest {
     }
 
     private static JsonObject json(Notice notice) {
-        return parse(WebhookChannel.json(Message.of(notice, "shop")));
+        return parse(WebhookBodies.awa(Message.of(notice, "shop")));
     }
 
     private static JsonObject parse(String json) {
@@ -52,7 +55,7 @@ class WebhookChannelTest {
                 json(new Notice.Transition(alert(message, Optional.of(new Alert.End(2, TIME, EndReason.ENDED)))));
 
         assertEquals(
-                "AWA `shop`, cleared: `schedule report: ' # ‹!channel› @here [x](http://127.0.0.1/) \"`",
+                "AWA `shop`, resolved after 1s: `schedule report (was: ' # ‹!channel› @here [x](http://127.0.0.1/) \")`",
                 body.getString("text"));
         assertEquals(message, body.getString("message"));
     }
@@ -77,10 +80,20 @@ class WebhookChannelTest {
         JsonObject body = json(new Notice.Summary("id-s", TIME, List.of(paused, open), List.of(open), true));
 
         assertEquals(
-                "AWA `shop`, warning: `alerts: 1 open; 1 raised and 1 cleared`\nwarning: `schedule report: it failed`",
+                "AWA `shop`, warning: `alerts: 1 open; 1 raised and 1 cleared`\nwarning: `schedule report: it failed`"
+                        + "\nnot resolved, but the job was paused after 1s: `schedule report: it failed`",
                 body.getString("text"));
         assertEquals("raised", body.getString("state"));
         assertEquals("id-1", body.getJsonArray("open").getJsonObject(0).getString("id"));
         assertEquals("paused", body.getJsonArray("transitions").getJsonObject(0).getString("reason"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MUTED", "PAUSED"})
+    void alertThatIsOnlySilencedDoesNotSoundRepaired(EndReason reason) {
+        JsonObject body = json(new Notice.Transition(alert("it failed", Optional.of(new Alert.End(2, TIME, reason)))));
+
+        assertTrue(body.getString("text").startsWith("AWA `shop`, not resolved"), body::toString);
+        assertEquals("cleared", body.getString("state"));
     }
 }

@@ -12,8 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReceiverStateTest {
     private ReceiverState state = new ReceiverState(WARNING, 0);
@@ -22,6 +25,8 @@ class ReceiverStateTest {
     private Position stored = new Position(1, 0);
     private Severity minimum = WARNING;
     private long epoch = 1;
+    private Set<String> falseAlarms = Set.of();
+    private SendResult.Status failure = SendResult.Status.FAILED;
     private int rank;
     private boolean isDown;
     private int attempts;
@@ -33,13 +38,16 @@ class ReceiverStateTest {
         for (long end = second + seconds; second < end; second++) {
             log = log.pruned(0, time());
             Optional<Notice> notice = state.next(
-                    direct, rank == 0, Optional.of(new ReceiverState.Stored(backlog(), stored, rank)), nanos(), time());
+                    new DirectDelivery.Input(direct, rank == 0, Set.of(), falseAlarms),
+                    Optional.of(new ReceiverState.Stored(backlog(), stored, rank)),
+                    nanos(),
+                    time());
             attempts += notice.isPresent() ? 1 : 0;
             if (notice.isPresent() && isDown) {
-                state.failed("it is down", nanos());
+                state.completed(new SendResult(failure, "it is down"), nanos());
             } else if (notice.isPresent()) {
                 accepted.add(describe(notice.get()));
-                state.delivered(Optional.empty(), nanos());
+                state.completed(SendResult.DELIVERED, nanos());
             }
             stored = state.unstored(stored).orElse(stored);
         }
@@ -196,5 +204,20 @@ class ReceiverStateTest {
         direct = cleared(direct, "quorum");
 
         assertEquals(List.of("+quorum", "-quorum"), run(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, FAILED, ''", "true, UNCONFIRMED, +quorum -quorum", "false, FAILED, -quorum"})
+    void falseAlarmIsDroppedOnlyIfTheReceiverCannotHaveIt(boolean wasDown, SendResult.Status status, String expected) {
+        isDown = wasDown;
+        failure = status;
+        direct = raised(direct, "quorum", CRITICAL);
+        run(5);
+        falseAlarms = Set.of(direct.open().get(0).id());
+        direct = cleared(direct, "quorum");
+        isDown = false;
+
+        assertEquals(expected, String.join(" ", run(60)));
+        assertEquals(Optional.empty(), state.failure(nanos()));
     }
 }

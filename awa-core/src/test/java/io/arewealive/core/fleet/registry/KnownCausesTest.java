@@ -60,7 +60,7 @@ class KnownCausesTest {
         "db-2, LEFT, SILENT, 60, false",
         "127.0.0.1, OFFLINE, SERVING, 60, true",
         "127.0.0.1, OFFLINE, SILENT, 60, false",
-        "127.0.0.1, LEFT, SERVING, 60, false",
+        "127.0.0.1, LEFT, SERVING, 60, true",
         "10.0.0.9, OFFLINE, SERVING, 60, false"
     })
     void absentNodeExplainsItsOwnServicesUnlessTheyHadFailedBefore(

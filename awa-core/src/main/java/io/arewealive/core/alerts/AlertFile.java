@@ -1,0 +1,12 @@
+package io.arewealive.core.alerts;
+
+import io.arewealive.core.alerts.rules.LocalAlertState;
+import java.util.Optional;
+
+/** The file in which a node keeps its {@link LocalAlertState}. A failure to read or write it must not stop the alerts. */
+public interface AlertFile {
+
+    Optional<String> read();
+
+    void write(String text);
+}

@@ -1,0 +1,47 @@
+package io.arewealive.core.alerts.receivers;
+
+/** Formats a message for chat services that understand Markdown. Text from users is inline code, so it has no markup, link or mention. */
+final class ChatText {
+
+    /** Leaves room for the words of AWA around the text from users. */
+    private static final int RESERVE = 200;
+
+    private ChatText() {}
+
+    /** Returns at most this many characters. A summary lists as many alerts as fit. */
+    static String of(Message message, int limit) {
+        int part = (limit - RESERVE) / 2;
+        var text = new StringBuilder("AWA " + literal(message.cluster(), RESERVE / 2) + ", " + line(message, part));
+        if (message.hasRemedy()) {
+            text.append(" Remedy: ").append(literal(message.remedy(), part));
+        }
+        for (Message listed : message.listed()) {
+            String line = "\n" + line(listed, part);
+            if (line.length() > limit - text.length()) {
+                break;
+            }
+            text.append(line);
+        }
+        return text.toString();
+    }
+
+    private static String line(Message message, int limit) {
+        return message.headline() + ": " + literal(message.finding(), limit);
+    }
+
+    private static String literal(String text, int limit) {
+        return "`" + shortened(withoutTags(text).replace('`', '\''), limit) + "`";
+    }
+
+    /** Services evaluate tags such as {@code <!channel>} even in code, and do not agree on how to escape them. */
+    static String withoutTags(String text) {
+        return Message.oneLine(text).replace('<', '‹').replace('>', '›');
+    }
+
+    static String shortened(String text, int limit) {
+        if (text.length() <= limit) {
+            return text;
+        }
+        return text.substring(0, Character.isLowSurrogate(text.charAt(limit - 1)) ? limit - 2 : limit - 1) + "…";
+    }
+}

@@ -1,0 +1,43 @@
+package io.arewealive.core.alerts.receivers;
+
+import io.arewealive.core.alerts.rules.SendResult;
+import io.arewealive.status.ProblemCode;
+import java.time.Duration;
+
+/**
+ * Delays a "no quorum" alert when a receiver becomes reachable again. This node has then probably lost its own network, and will rejoin a cluster
+ * that never lost the quorum. The alert is dropped if it does. Thread-safe.
+ */
+final class ReconnectDelay implements Channel {
+
+    private static final Duration GRACE = Duration.ofSeconds(20);
+
+    private final Channel channel;
+    /** The id of the alert for which the latest connection has failed. */
+    private volatile String unreachableFor = "";
+
+    ReconnectDelay(Channel channel) {
+        this.channel = channel;
+    }
+
+    @Override
+    public SendResult send(Message message) {
+        if (!message.isRaised() || !message.code().equals(ProblemCode.NO_QUORUM.word())) {
+
+            return channel.send(message);
+        }
+        SendResult connected = channel.connect();
+        boolean hasReturned = unreachableFor.equals(message.id()) && connected.isDelivered();
+        unreachableFor = connected.isDelivered() ? "" : message.id();
+        if (hasReturned) {
+            return SendResult.failed("it is reachable again, but this node first waits for the others")
+                    .withRetryAfter(GRACE);
+        }
+        return connected.isDelivered() ? channel.send(message) : connected;
+    }
+
+    @Override
+    public SendResult connect() {
+        return channel.connect();
+    }
+}

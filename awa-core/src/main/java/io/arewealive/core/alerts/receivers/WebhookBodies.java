@@ -1,0 +1,121 @@
+package io.arewealive.core.alerts.receivers;
+
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.show.Words;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.spi.JsonProvider;
+import java.util.List;
+
+/** The request bodies for programs and chat services. */
+final class WebhookBodies {
+
+    /** Slack and Google Chat show 4,000 characters of a message, and so do all versions of Mattermost. */
+    private static final int CHAT_LIMIT = 4_000;
+
+    private static final int DISCORD_LIMIT = 2_000;
+    private static final int DISCORD_SUPPRESS_EMBEDS = 1 << 2;
+    /** Teams accepts 28 KB. A card has up to twelve lines, and a character up to three bytes. */
+    private static final int TEAMS_LINE_LIMIT = 600;
+
+    private WebhookBodies() {}
+
+    static String awa(Message message) {
+        JsonProvider json = JsonProvider.provider();
+        JsonObjectBuilder body = addIdentity(
+                        json.createObjectBuilder().add("text", ChatText.of(message, Integer.MAX_VALUE)), message)
+                .add("cluster", message.cluster())
+                .add("message", message.message())
+                .add("remedy", message.remedy())
+                .add("since", message.since().toString());
+        message.ended().ifPresent(time -> body.add("ended", time.toString()));
+        message.summary()
+                .ifPresent(summary -> body.add("open", list(json, summary.open(), message.cluster()))
+                        .add("transitions", list(json, summary.transitions(), message.cluster())));
+        return body.build().toString();
+    }
+
+    private static JsonObjectBuilder addIdentity(JsonObjectBuilder body, Message message) {
+        body.add("state", message.state())
+                .add("id", message.id())
+                .add("code", message.code())
+                .add("severity", Words.of(message.severity()))
+                .add("subject", message.subject());
+        message.reason().ifPresent(reason -> body.add("reason", Words.of(reason)));
+        return body;
+    }
+
+    private static JsonArrayBuilder list(JsonProvider json, List<Alert> alerts, String cluster) {
+        JsonArrayBuilder list = json.createArrayBuilder();
+        alerts.forEach(each -> list.add(addIdentity(json.createObjectBuilder(), Message.of(each, cluster))));
+        return list;
+    }
+
+    static String slack(Message message) {
+        String text = ChatText.of(message, CHAT_LIMIT).replace("&", "&amp;");
+        return JsonProvider.provider()
+                .createObjectBuilder()
+                .add("text", text)
+                .add("unfurl_links", false)
+                .add("unfurl_media", false)
+                .build()
+                .toString();
+    }
+
+    /** For Mattermost, and for Google Chat, which rejects unknown fields. */
+    static String textOnly(Message message) {
+        return JsonProvider.provider()
+                .createObjectBuilder()
+                .add("text", ChatText.of(message, CHAT_LIMIT))
+                .build()
+                .toString();
+    }
+
+    static String discord(Message message) {
+        JsonProvider json = JsonProvider.provider();
+        return json.createObjectBuilder()
+                .add("content", ChatText.of(message, DISCORD_LIMIT))
+                .add("flags", DISCORD_SUPPRESS_EMBEDS)
+                .add("allowed_mentions", json.createObjectBuilder().add("parse", json.createArrayBuilder()))
+                .build()
+                .toString();
+    }
+
+    /** Returns an Adaptive Card, as a Teams workflow expects. */
+    static String teams(Message message) {
+        JsonProvider json = JsonProvider.provider();
+        JsonArrayBuilder body = json.createArrayBuilder()
+                .add(teamsLine(json, "AWA " + message.cluster() + ", " + message.headline(), "bolder"))
+                .add(teamsLine(json, message.finding(), "default"));
+        if (message.hasRemedy()) {
+            body.add(teamsLine(json, "Remedy: " + message.remedy(), "default"));
+        }
+        message.listed().forEach(each -> body.add(teamsLine(json, each.headline() + ": " + each.finding(), "default")));
+        JsonObjectBuilder card = json.createObjectBuilder()
+                .add("$schema", "http://adaptivecards.io/schemas/adaptive-card.json")
+                .add("type", "AdaptiveCard")
+                .add("version", "1.2")
+                .add("body", body);
+        JsonObjectBuilder attachment = json.createObjectBuilder()
+                .add("contentType", "application/vnd.microsoft.card.adaptive")
+                .addNull("contentUrl")
+                .add("content", card);
+        return json.createObjectBuilder()
+                .add("type", "message")
+                .add("attachments", json.createArrayBuilder().add(attachment))
+                .build()
+                .toString();
+    }
+
+    /** Unlike a TextBlock, a TextRun has no Markdown. It still evaluates date functions, and a workflow evaluates mentions. */
+    private static JsonObjectBuilder teamsLine(JsonProvider json, String text, String weight) {
+        String plain = ChatText.shortened(ChatText.withoutTags(text).replace("{{", "{ { "), TEAMS_LINE_LIMIT);
+        JsonObjectBuilder run = json.createObjectBuilder()
+                .add("type", "TextRun")
+                .add("text", plain)
+                .add("weight", weight);
+        return json.createObjectBuilder()
+                .add("type", "RichTextBlock")
+                .add("inlines", json.createArrayBuilder().add(run));
+    }
+}

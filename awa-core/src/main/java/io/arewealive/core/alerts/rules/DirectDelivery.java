@@ -1,0 +1,90 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides which {@link DirectAlerts} this node sends to one receiver. Not thread-safe. */
+public final class DirectDelivery {
+
+    private static final long EPOCH = 1;
+
+    private final Severity minimum;
+    private final Delivery delivery = new Delivery();
+    /** The alerts that the receiver may consider open, by id. */
+    private final Map<String, Alert> sent = new LinkedHashMap<>();
+
+    private AlertBacklog backlog;
+    private Set<String> inDoubt = Set.of();
+    /** The transitions up to this one were left to another node. */
+    private long skipped;
+
+    private boolean isSender;
+
+    /**
+     * The direct alerts of this node.
+     *
+     * @param isFirst whether no online node that knows them, and has this receiver, comes before this one
+     * @param inDoubt the ids of the alerts that may turn out to be false alarms, now that the quorum is back
+     * @param falseAlarms the ids of the losses of the quorum during which the other nodes kept it
+     */
+    public record Input(AlertLog log, boolean isFirst, Set<String> inDoubt, Set<String> falseAlarms) {}
+
+    DirectDelivery(Severity minimum) {
+        this.minimum = minimum;
+        this.backlog = new AlertBacklog(AlertLog.EMPTY, EPOCH, minimum);
+    }
+
+    /** Notes that the previous process has sent the alert of {@link DirectAlerts#restore}. */
+    void restore(Alert alert) {
+        sent.put(alert.id(), alert);
+        skipped = 1;
+        isSender = true;
+    }
+
+    /** A node that has been the first one at any time of an outage sends all its messages, so that no alert stays without its recovery. */
+    void follow(Input input) {
+        AlertLog log = input.log();
+        List<Alert> wanted = log.alerts().stream()
+                .filter(each -> !input.falseAlarms().contains(each.id()) || sent.containsKey(each.id()))
+                .toList();
+        backlog = new AlertBacklog(new AlertLog(log.last(), log.dropped(), wanted), EPOCH, minimum);
+        inDoubt = input.inDoubt();
+        delivery.follow(new Position(EPOCH, skipped), backlog);
+        isSender |= input.isFirst() && delivery.isPending(backlog);
+        if (log.open().isEmpty() && !isPending()) {
+            isSender = false;
+            skipped = log.last();
+            sent.clear();
+        }
+    }
+
+    boolean isPending() {
+        return isSender && delivery.isPending(backlog);
+    }
+
+    Optional<Delivery.Step> next(long nowNanos, Instant now) {
+        return sent.keySet().containsAll(inDoubt)
+                ? delivery.next(backlog, 0, Long.MAX_VALUE, nowNanos, now)
+                : Optional.empty();
+    }
+
+    void mayHaveArrived(Delivery.Step step) {
+        step.notice().transitions().stream().filter(Alert::isOpen).forEach(alert -> sent.put(alert.id(), alert));
+    }
+
+    void delivered(Delivery.Step step) {
+        delivery.delivered(step);
+        mayHaveArrived(step);
+        step.notice().transitions().stream().filter(alert -> !alert.isOpen()).forEach(alert -> sent.remove(alert.id()));
+    }
+
+    /** Returns the latest alert whose recovery the receiver still needs. */
+    Optional<Alert> unresolved() {
+        return sent.values().stream().reduce((earlier, later) -> later);
+    }
+}

@@ -1,0 +1,78 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.core.problems.Mutes;
+import io.arewealive.event.Event;
+import io.arewealive.history.Span;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Reports afterwards that all nodes were down, which no node could report at the time. Not thread-safe. */
+public final class OutageReport {
+
+    /** The new leader needs a moment to publish the gap, and this node to learn the uptimes of the others. */
+    private static final Duration DELAY = Duration.ofSeconds(3);
+
+    private static final Duration END = Duration.ofSeconds(15);
+
+    private final boolean hasCrashed;
+    private final long startNanos;
+    private OptionalLong quorumSinceNanos = OptionalLong.empty();
+
+    /** @param hasCrashed whether the previous process of this node exited without a clean stop */
+    public OutageReport(boolean hasCrashed, long startNanos) {
+        this.hasCrashed = hasCrashed;
+        this.startNanos = startNanos;
+    }
+
+    /** Returns the problem, for a few seconds after this process has first had a quorum. */
+    public Optional<Problem> find(ClusterStatus status, List<Event> events, long nanos, Instant now) {
+        if (!hasCrashed || !status.quorum() || !status.synced()) {
+            return Optional.empty();
+        }
+        quorumSinceNanos = OptionalLong.of(quorumSinceNanos.orElse(nanos));
+        long elapsedNanos = nanos - quorumSinceNanos.getAsLong();
+        if (elapsedNanos < DELAY.toNanos() || elapsedNanos > END.toNanos()) {
+            return Optional.empty();
+        }
+        Instant started = now.minusNanos(nanos - startNanos);
+        return events.stream()
+                .flatMap(event -> QuorumGaps.of(event).stream())
+                .filter(gap ->
+                        gap.from().isBefore(started) && gap.to().plus(DELAY).isAfter(started))
+                .filter(gap -> status.nodes().stream().noneMatch(node -> hasSurvived(node, gap, now)))
+                .findFirst()
+                .map(gap -> Mutes.of(status).apply(problem(gap)));
+    }
+
+    /** Returns whether a crash is still unexamined, so that the next process must know of it, too. */
+    public boolean awaitsQuorum() {
+        return hasCrashed && quorumSinceNanos.isEmpty();
+    }
+
+    /** Such a node has reported the lost quorum itself. */
+    private static boolean hasSurvived(NodeStatus node, Span gap, Instant now) {
+        return node.state() == NodeState.ONLINE
+                && now.minusSeconds(node.uptimeSeconds().orElse(0)).isBefore(gap.from());
+    }
+
+    private static Problem problem(Span gap) {
+        return new Problem(
+                ProblemCode.CLUSTER_OUTAGE,
+                Severity.CRITICAL,
+                Mutes.CLUSTER,
+                "all nodes were down for up to " + ElapsedTime.format(gap.length())
+                        + "; the cluster has been running again since "
+                        + gap.to().truncatedTo(ChronoUnit.SECONDS),
+                "look for a power failure or a crash in the logs of the hosts");
+    }
+}

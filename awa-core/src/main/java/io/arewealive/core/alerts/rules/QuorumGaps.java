@@ -1,0 +1,42 @@
+package io.arewealive.core.alerts.rules;
+
+import io.arewealive.event.Event;
+import io.arewealive.event.EventType;
+import io.arewealive.history.Span;
+import io.arewealive.internal.EventTimes;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads from the cluster events when the whole cluster had no quorum. Each new leader publishes such a period. */
+final class QuorumGaps {
+
+    private QuorumGaps() {}
+
+    static Optional<Span> of(Event event) {
+        if (event.type() != EventType.QUORUM) {
+            return Optional.empty();
+        }
+        return EventTimes.detail(event, "from")
+                .flatMap(from -> EventTimes.detail(event, "to").map(to -> new Span(from, to)));
+    }
+
+    /** Returns whether the other nodes kept the quorum after this event number: they recorded the absence of the node, and no gap beyond the hold. */
+    static boolean wasOnlyPartitioned(NodeId node, long lastEvent, List<Event> events, Duration hold) {
+        boolean wasMissed = false;
+        for (Event event : events) {
+            if (event.number() <= lastEvent) {
+                continue;
+            }
+            boolean isElection =
+                    of(event).filter(gap -> gap.length().compareTo(hold) < 0).isPresent();
+            if (event.type() == EventType.QUORUM && !isElection) {
+                return false;
+            }
+            wasMissed |= event.type() == EventType.NODE_STATUS
+                    && node.toString().equals(event.details().get("node"));
+        }
+        return wasMissed;
+    }
+}

@@ -1,0 +1,133 @@
+package io.arewealive.core.alerts.receivers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.arewealive.core.alerts.receivers.HttpReceiver.Reply;
+import io.arewealive.core.alerts.rules.Alert;
+import io.arewealive.core.alerts.rules.EndReason;
+import io.arewealive.core.alerts.rules.Notice;
+import io.arewealive.core.alerts.rules.Report;
+import io.arewealive.core.alerts.rules.SendResult;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import io.arewealive.testkit.Statuses;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each format against a server that enforces the {@link ServiceRules}. */
+class WebhookFormatsIT {
+
+    @AutoClose
+    private final HttpReceiver server = new HttpReceiver();
+
+    WebhookFormatsIT() throws IOException {}
+
+    private Channel channel(String format) {
+        return HttpReceiver.channel(
+                Map.of("url", "http://" + server.address(), "format", format, "routing-key", "k".repeat(32)));
+    }
+
+    private void actAs(String service) {
+        server.replies = request -> {
+            try {
+                ServiceRules.check(service, request.body());
+                return Reply.OK;
+            } catch (AssertionError | RuntimeException e) {
+                return new Reply(500, e.toString(), "");
+            }
+        };
+    }
+
+    private static Alert alert(String id, String text, boolean isOpen) {
+        var report = new Report(
+                new Problem(ProblemCode.JOB_FAILED, Severity.CRITICAL, "schedule a_b", text, text), Statuses.NOON);
+        return new Alert(
+                id,
+                1,
+                report,
+                isOpen ? Optional.empty() : Optional.of(new Alert.End(2, Statuses.NOON, EndReason.MUTED)));
+    }
+
+    private static Message summary(List<Alert> transitions, List<Alert> open, boolean isComplete) {
+        return Message.of(new Notice.Summary("s", Statuses.NOON, transitions, open, isComplete), "shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slack", "mattermost", "teams", "google-chat", "discord", "pagerduty"})
+    void serviceAcceptsEveryKindOfMessage(String format) {
+        actAs(format);
+        Channel channel = channel(format);
+        String markup =
+                "`\n# <!channel> <users/all> <at>x</at> @everyone [x](y) *a* &lt; {{{DATE(2017-02-14T06:08:39Z)}} \"\\";
+        assertEquals(SendResult.DELIVERED, channel.send(Message.test("shop", "ops", "n1", Statuses.NOON)));
+        for (String text : List.of("", markup, "😀".repeat(1_500), "満".repeat(3_000), "&".repeat(3_000))) {
+            List<Alert> burst = IntStream.range(0, 12)
+                    .mapToObj(number -> alert("b" + number, text, true))
+                    .toList();
+
+            assertEquals(SendResult.DELIVERED, channel.send(Message.of(alert("a", text, true), "c".repeat(64))));
+            assertEquals(SendResult.DELIVERED, channel.send(Message.of(alert("a", text, false), "shop")));
+            assertEquals(SendResult.DELIVERED, channel.send(summary(burst, burst, true)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"teams", "google-chat", "discord", "pagerduty"})
+    void serviceRejectsTheDefaultFormat(String service) {
+        actAs(service);
+
+        assertFalse(channel("awa")
+                .send(Message.of(alert("a", "failed", true), "shop"))
+                .isDelivered());
+    }
+
+    @Test
+    void summaryLeavesOutATextThatIsRejected() {
+        server.replies = request -> request.body().contains("DROP TABLE") ? new Reply(400, "", "") : Reply.OK;
+
+        assertEquals(
+                SendResult.DELIVERED,
+                channel("awa").send(summary(List.of(), List.of(alert("a", "DROP TABLE", true)), false)));
+    }
+
+    @Test
+    void pagerDutyGetsEachAlertOfABurstOnceDespiteItsRateLimit() {
+        Channel channel = channel("pagerduty");
+        Alert second = alert("b", "", true);
+        Message burst = summary(List.of(alert("a", "", true), alert("a", "", false), second), List.of(second), true);
+        server.replies = request -> server.requests.size() == 3 ? new Reply(429, "", "") : Reply.OK;
+
+        assertFalse(channel.send(burst).isDelivered());
+        assertEquals(SendResult.DELIVERED, channel.send(burst));
+
+        assertEquals(List.of("trigger a", "resolve a", "trigger b", "trigger b"), pagerDutyEvents());
+    }
+
+    @Test
+    void pagerDutyResolvesWhatIsMissingAfterAGap() {
+        Channel channel = channel("pagerduty");
+        channel.send(Message.of(alert("a", "", true), "shop"));
+        channel.send(Message.of(alert("b", "", true), "shop"));
+
+        channel.send(summary(List.of(), List.of(alert("b", "", true), alert("c", "", true)), false));
+
+        assertEquals(List.of("trigger a", "trigger b", "trigger c", "resolve a"), pagerDutyEvents());
+    }
+
+    private List<String> pagerDutyEvents() {
+        return server.requests.stream()
+                .map(request -> ServiceRules.parse(request.body()))
+                .map(body -> body.getString("event_action")
+                        + body.getString("dedup_key").replace("awa/shop/", " "))
+                .toList();
+    }
+}
