@@ -1416,7 +1416,7 @@ zabbix_export:
       tags: [{tag: scope, value: availability}]
       description: 'More nodes are online than Zabbix can poll. Check the SNMP settings and the firewall of this server.'
     - uuid: bb3da7b8c24c42e381c99e3e1d5973e3
-      expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","3")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1)'
+      expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","3")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1) and nodata(/AWA by SNMP/awa.cluster.online,2m)=0'
       name: 'AWA: the cluster has a critical problem'
       opdata: 'Severity: {ITEM.LASTVALUE1}'
       priority: AVERAGE
@@ -1426,7 +1426,7 @@ zabbix_export:
         - name: 'AWA: no server answers'
           expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
     - uuid: dda7617c51e145ad8225e33553b41d7d
-      expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","2")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1)'
+      expression: 'count(/AWA by SNMP/awa.cluster.severity,#3,"eq","2")=3 and (max(/AWA by SNMP/awa.problem.count,#4)=0 or nodata(/AWA by SNMP/awa.problem.count,3m)=1) and nodata(/AWA by SNMP/awa.cluster.online,2m)=0'
       name: 'AWA: the cluster has a warning'
       opdata: 'Severity: {ITEM.LASTVALUE1}'
       priority: WARNING
