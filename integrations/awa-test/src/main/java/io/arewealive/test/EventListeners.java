@@ -1,5 +1,6 @@
 package io.arewealive.test;
 
+import io.arewealive.internal.LeaderChanges;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
@@ -46,22 +47,8 @@ final class EventListeners {
                 EventStream.CLUSTER,
                 isMaster ? EventType.MASTER : EventType.LEADERSHIP,
                 leadership,
-                describeChange(leadership, leader, before),
+                LeaderChanges.describe(leadership, leader, before),
                 Map.of("leader", leader, "before", before, "why", Election.REASON));
-    }
-
-    /** Returns the message of the event that announces a new leader. */
-    private static String describeChange(String leadership, String leader, String before) {
-        boolean isRegained = leader.equals(before);
-        if (leadership.equals(LeadershipStatus.MASTER)) {
-            String suffix = isRegained ? " again" : ", replacing " + before;
-            return leader + " is the master" + (before.isEmpty() ? "" : suffix);
-        }
-        String what = " leadership \"" + leadership + "\"";
-        if (before.isEmpty()) {
-            return leader + " acquired" + what;
-        }
-        return isRegained ? leader + " regained" + what : leader + " took over" + what + " from " + before;
     }
 
     private void publish(

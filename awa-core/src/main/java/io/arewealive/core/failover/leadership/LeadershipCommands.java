@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.internal.LeaderChanges;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.Candidate;
@@ -90,7 +91,7 @@ public final class LeadershipCommands {
                         master ? EventType.MASTER : EventType.LEADERSHIP,
                         Severity.INFO,
                         claim.name(),
-                        describeChange(claim.name(), leader, before),
+                        LeaderChanges.describe(claim.name(), leader, before),
                         Map.of(
                                 "leader",
                                 leader,
@@ -98,19 +99,5 @@ public final class LeadershipCommands {
                                 before,
                                 "why",
                                 String.join("; ", claim.holder().why())))));
-    }
-
-    /** Returns the message of the event that announces a new leader. */
-    private static String describeChange(String leadership, String leader, String before) {
-        boolean isRegained = leader.equals(before);
-        if (leadership.equals(LeadershipStatus.MASTER)) {
-            String suffix = isRegained ? " again" : ", replacing " + before;
-            return leader + " is the master" + (before.isEmpty() ? "" : suffix);
-        }
-        String what = " leadership \"" + leadership + "\"";
-        if (before.isEmpty()) {
-            return leader + " acquired" + what;
-        }
-        return isRegained ? leader + " regained" + what : leader + " took over" + what + " from " + before;
     }
 }
