@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The availability of nodes, and the placement of packages and leaderships, as derived from the cluster's events. A state that no node
@@ -123,7 +121,8 @@ public record History(
     private static Optional<Span> unwatched(Event event, List<Event> events) {
         if (event.type() == EventType.QUORUM) { // "from" of a restore describes the backup
             return EventTimes.detail(event, "from")
-                    .flatMap(from -> EventTimes.detail(event, "to").map(to -> narrowed(from, to, events)));
+                    .flatMap(from -> EventTimes.detail(event, "to")
+                            .map(to -> new Span(EventTimes.gapStart(from, to, events), to)));
         }
         // An event of an unknown type is none of those from which the history is derived.
         if (event.type() != EventType.RESYNC || event.details().containsKey("type")) {
@@ -133,23 +132,5 @@ public record History(
                 .filter(other -> other.number() < event.number())
                 .max(Comparator.comparingLong(Event::number))
                 .map(before -> new Span(before.time(), event.time()));
-    }
-
-    /**
-     * The reported start of a gap can be up to a minute early. Each event proves that there was a leader, so the gap begins with the longest interval
-     * between the events inside it; the events after that interval belong to the new leader.
-     */
-    private static Span narrowed(Instant from, Instant to, List<Event> events) {
-        List<Instant> times = Stream.concat(
-                        events.stream().map(Event::time).filter(time -> time.isAfter(from) && time.isBefore(to)),
-                        Stream.of(from, to))
-                .sorted()
-                .toList();
-        Instant start = IntStream.range(1, times.size())
-                .mapToObj(i -> new Span(times.get(i - 1), times.get(i)))
-                .max(Comparator.comparing(Span::length))
-                .map(Span::from)
-                .orElse(from);
-        return new Span(start, to);
     }
 }

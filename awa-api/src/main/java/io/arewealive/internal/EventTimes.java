@@ -1,5 +1,10 @@
 package io.arewealive.internal;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Comparator;
+import java.time.Duration;
 import io.arewealive.event.Event;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -17,5 +22,22 @@ public final class EventTimes {
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns the start of a period without a leader. The reported start can be up to a minute early. Each event proves that there was a leader, so
+     * the period begins with the longest interval between the events inside it. The events after that interval belong to the new leader.
+     */
+    public static Instant gapStart(Instant from, Instant to, List<Event> events) {
+        List<Instant> times = Stream.concat(
+                        events.stream().map(Event::time).filter(time -> time.isAfter(from) && time.isBefore(to)),
+                        Stream.of(from, to))
+                .sorted()
+                .toList();
+        return IntStream.range(0, times.size() - 1)
+                .boxed()
+                .max(Comparator.comparing(i -> Duration.between(times.get(i), times.get(i + 1))))
+                .map(times::get)
+                .orElse(from);
     }
 }

@@ -46,7 +46,7 @@ public final class OutageReport {
         }
         Instant started = now.minusNanos(nanos - startNanos);
         return events.stream()
-                .flatMap(event -> QuorumGaps.of(event).stream())
+                .flatMap(event -> QuorumGaps.of(event, events).stream())
                 .filter(gap ->
                         gap.from().isBefore(started) && gap.to().plus(DELAY).isAfter(started))
                 .filter(gap -> status.nodes().stream().noneMatch(node -> hasSurvived(node, gap, now)))

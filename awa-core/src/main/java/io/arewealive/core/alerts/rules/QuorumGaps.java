@@ -14,12 +14,12 @@ final class QuorumGaps {
 
     private QuorumGaps() {}
 
-    static Optional<Span> of(Event event) {
+    static Optional<Span> of(Event event, List<Event> events) {
         if (event.type() != EventType.QUORUM) {
             return Optional.empty();
         }
         return EventTimes.detail(event, "from")
-                .flatMap(from -> EventTimes.detail(event, "to").map(to -> new Span(from, to)));
+                .flatMap(from -> EventTimes.detail(event, "to").map(to -> new Span(EventTimes.gapStart(from, to, events), to)));
     }
 
     /** Returns whether the other nodes kept the quorum after this event number: they recorded the absence of the node, and no gap beyond the hold. */
@@ -30,7 +30,7 @@ final class QuorumGaps {
                 continue;
             }
             boolean isElection =
-                    of(event).filter(gap -> gap.length().compareTo(hold) < 0).isPresent();
+                    of(event, events).filter(gap -> gap.length().compareTo(hold) < 0).isPresent();
             if (event.type() == EventType.QUORUM && !isElection) {
                 return false;
             }
