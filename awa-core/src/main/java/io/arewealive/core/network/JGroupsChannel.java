@@ -85,7 +85,7 @@ public final class JGroupsChannel implements Channel {
         options.hostChannel().ifPresent(channel -> {
             if (!(channel instanceof JChannel)) {
                 throw new IllegalArgumentException(
-                        "the host's channel is a " + channel.getClass().getName() + ", not an org.jgroups.JChannel");
+                        "the application's channel is a " + channel.getClass().getName() + ", not an org.jgroups.JChannel");
             }
         });
         List<PeerAddress> peers =

@@ -341,7 +341,7 @@ final class ManagedChannel implements FrameLink {
                     StartException.Reason.NOT_YET,
                     listen.host()
                             + " is currently not an address of this machine; start again when its network is up, or"
-                            + " set awa.bind to an address that it has",
+                            + " set awa.bind to one of its current addresses",
                     cause);
         }
         String ports = listen.portIsFixed()

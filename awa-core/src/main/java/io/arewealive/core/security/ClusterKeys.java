@@ -147,7 +147,7 @@ public final class ClusterKeys {
     }
 
     private String described() {
-        return file + " was read again: " + presented(keys).alias() + " is presented; trusted are "
+        return file + " was read again: " + presented(keys).alias() + " is presented; trusted keys: "
                 + KeyRotation.describe(keys);
     }
 
@@ -216,7 +216,7 @@ public final class ClusterKeys {
                 throw new InitException(
                         Reason.REFUSED,
                         file
-                                + " is more than one stage away from the keys of the other nodes; copy it from one of them");
+                                + " is more than one key rotation stage ahead of or behind the other nodes; copy the file from one of those nodes");
             }
             if (!next.entries().equals(copy().entries())) { // nodes may share one file
                 PrivateFile.write(file, bytes, PrivateFile.OWNER);

@@ -42,13 +42,13 @@ final class ClusterPartImport {
             throw new InitException(
                     Reason.REFUSED,
                     target.file(ClusterPart.KEYS) + " contains different keys from " + source.file(ClusterPart.KEYS)
-                            + ", and none in common; to move this server to another cluster, first move cluster.* away");
+                            + ", and none in common; to move this server to another cluster, first move cluster.* out of the directory");
         }
         if (!target.password().equals(source.password())) {
             throw new InitException(
                     Reason.REFUSED,
                     source.file(ClusterPart.PASSWORD) + " contains a different password from "
-                            + target.file(ClusterPart.PASSWORD) + "; to replace both, first move cluster.* away");
+                            + target.file(ClusterPart.PASSWORD) + "; to replace both, first move cluster.* out of the directory");
         }
         List<String> report = new ArrayList<>();
         if (!target.equalsIn(source, ClusterPart.KEYS)) {

@@ -30,7 +30,7 @@ public final class Init {
         this.directory = request.directory();
         this.cluster = new ClusterPart(directory);
         this.maker = KeyMaker.ofThisJava()
-                .withAlternative("run this command on a host that has one, and copy the files here with --from");
+                .withAlternative("run this command on a host that has keytool, and copy the files here with --from");
     }
 
     /**
@@ -84,7 +84,7 @@ public final class Init {
             throw new InitException(
                     Reason.REFUSED,
                     directory.toAbsolutePath() + " contains the files of another cluster, " + cluster.clusterName()
-                            + "; to move this server, stop it, move cluster.* away and empty its data directory");
+                            + "; to move this server, stop it, move cluster.* out of the directory and empty its data directory");
         }
         cluster.write(files);
         List<String> report = new ArrayList<>();

@@ -99,7 +99,7 @@ public final class JoinClient {
         }
         if (reply != JoinServer.YES) {
             throw new IOException(
-                    "it does not support join tokens: it is not a server of AWA with keys, or an earlier version");
+                    "it does not support join tokens: it is not an AWA server, has no keys, or runs an earlier version");
         }
     }
 

@@ -83,7 +83,7 @@ final class KeyFile {
         } catch (AccessDeniedException e) {
             throw new InitException(
                     Reason.BAD_INPUT,
-                    "user " + Ownership.processUser() + " may not read " + e.getFile()
+                    "user " + Ownership.processUser() + " is not allowed to read " + e.getFile()
                             + "; change its owner to the user of the server with chown",
                     e);
         } catch (IOException | GeneralSecurityException e) {
@@ -118,7 +118,7 @@ final class KeyFile {
         if (!(failure.getCause() instanceof UnrecoverableKeyException)) {
             return "(" + failure + "); " + copy;
         }
-        return (password.isEmpty() ? "(no password is set)" : "(the password does not fit)")
+        return (password.isEmpty() ? "(no password is set)" : "(the password is incorrect)")
                 + "; check awa.security.keystore-password, or " + copy;
     }
 

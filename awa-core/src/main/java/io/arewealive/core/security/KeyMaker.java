@@ -127,7 +127,7 @@ final class KeyMaker {
         Process process = process(tool, file, password, what);
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new InitException(Reason.REFUSED, tool + " did not end within " + TIMEOUT_SECONDS + " s");
+                throw new InitException(Reason.REFUSED, tool + " did not finish within " + TIMEOUT_SECONDS + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

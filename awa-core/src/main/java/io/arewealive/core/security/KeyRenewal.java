@@ -71,7 +71,7 @@ public final class KeyRenewal {
      * @throws InitException if a node does not take part; all nodes still trust each other then
      */
     public String renew(String cluster, BooleanSupplier isExclusive) throws InterruptedException {
-        KeyMaker maker = KeyMaker.ofThisJava().withAlternative("renew the keys through a node that has one");
+        KeyMaker maker = KeyMaker.ofThisJava().withAlternative("renew the keys through a node that has keytool");
         var rotation = new KeyRotation(maker, keys.clusterFiles().file(""), cluster);
         send(new byte[0], "nothing was changed");
         KeyFile file = keys.copy();
@@ -100,7 +100,7 @@ public final class KeyRenewal {
         List<String> online = requests.online();
         remaining.stream()
                 .filter(node -> !online.contains(node))
-                .forEach(node -> problems.put(node, "it is not online; start it, or delete it"));
+                .forEach(node -> problems.put(node, "it is not online; start it, or delete it from the cluster if it is permanently gone"));
         if (problems.isEmpty()) {
             for (int attempt = 1; attempt <= ATTEMPTS && !remaining.isEmpty(); attempt++) {
                 remaining = ask(remaining, request, problems);

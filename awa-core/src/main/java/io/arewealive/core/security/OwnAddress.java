@@ -54,7 +54,7 @@ public record OwnAddress(String text, String why) {
         return routes.apply(UNASSIGNED_ADDRESS)
                 .flatMap(local -> local.isLinkLocalAddress() ? routes.apply(UNASSIGNED_IPV6) : Optional.of(local))
                 .filter(local -> !local.isLinkLocalAddress() && !local.isLoopbackAddress())
-                .map(local -> new OwnAddress(plain(local), "the default route starts there"))
+                .map(local -> new OwnAddress(plain(local), "the source address of the default route"))
                 .or(() -> all().stream()
                         .findFirst()
                         .map(first -> new OwnAddress(first, "the first address of this machine other than loopback")))

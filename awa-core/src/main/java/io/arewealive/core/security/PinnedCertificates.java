@@ -27,7 +27,7 @@ final class PinnedCertificates extends X509ExtendedTrustManager {
 
     private void check(X509Certificate[] chain) throws CertificateException {
         if (chain.length == 0) {
-            throw new CertificateException("it has presented no certificate");
+            throw new CertificateException("it did not present a certificate");
         }
         check(chain[0]);
     }
@@ -39,8 +39,8 @@ final class PinnedCertificates extends X509ExtendedTrustManager {
                             .map(X509Certificate::getIssuerX500Principal)
                             .anyMatch(issuer::equals))
                     .isPresent();
-            throw new CertificateException("its certificate is none of this cluster's"
-                    + (hasSameAuthority ? "; it names the same authority, which is not enough" : ""));
+            throw new CertificateException("its certificate is not trusted by this cluster"
+                    + (hasSameAuthority ? "; having the same certificate authority is not enough" : ""));
         }
         try {
             certificate.checkValidity(Date.from(clock.instant()));

@@ -12,7 +12,7 @@ import java.util.Base64;
  * @param keystore a PKCS12 file in Base64
  */
 public record PortableKeys(String password, String keystore) {
-    private static final String ALTERNATIVE = "create the keys on a host that has one (java -jar awa-core.jar --dir"
+    private static final String ALTERNATIVE = "create the keys on a host that has keytool (java -jar awa-core.jar --dir"
             + " keys), copy that directory to all instances, and set awa.security.keystore to it instead of"
             + " awa.discovery.keys=database";
 

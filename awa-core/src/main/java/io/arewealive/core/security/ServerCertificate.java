@@ -72,7 +72,7 @@ final class ServerCertificate {
             return Optional.of(new SingleKey(both.privateKey(own), own.certificate(), signer.certificate()).context());
         } catch (InitException | GeneralSecurityException e) {
             LOG.warn(
-                    "no certificate for this server could be created, so the cluster's is presented, which RMI clients reject if they verify"
+                    "no certificate for this server could be created, so the cluster certificate is presented, which RMI clients reject if they verify"
                             + " host names: {}",
                     e.getMessage());
             return Optional.empty();

@@ -60,7 +60,7 @@ class KeysIT {
             withoutKeys.start("stranger", 17_971, false, 17_960);
 
             awaiting()
-                    .until(() -> hasProblem(cluster, "a", "keys: its certificate is none of this cluster's")
+                    .until(() -> hasProblem(cluster, "a", "keys: its certificate is not trusted by this cluster")
                             || hasProblem(cluster, "a", "keys: it does not accept the key of this node"));
             awaiting().until(() -> hasProblem(cluster, "a", "keys: it does not speak TLS"));
             awaiting().until(() -> hasProblem(others, "other", "keys: "));

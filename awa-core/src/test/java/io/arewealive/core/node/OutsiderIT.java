@@ -85,7 +85,7 @@ class OutsiderIT {
         SSLContext valid = own.trustAnother("fresh", "-3d", 30);
         try (var cluster = cluster(Optional.of(own)).startAll(17_700, "a")) {
             assertRefused(cluster, "127.0.0.11", none, "keys: it does not speak TLS with the keys of this cluster");
-            assertRefused(cluster, "127.0.0.12", foreign, "keys: its certificate is none of this cluster's");
+            assertRefused(cluster, "127.0.0.12", foreign, "keys: its certificate is not trusted by this cluster");
             assertRefused(cluster, "127.0.0.13", expired, "keys: its certificate is not valid now");
             assertStays(cluster, "127.0.0.14", own.context());
             assertStays(cluster, "127.0.0.15", valid); // differs from the expired one only in its date

@@ -67,7 +67,7 @@ class SessionsIT {
         files.renew(3);
         String changed = keys.refresh().orElseThrow();
 
-        assertTrue(changed.contains("key-2 is presented; trusted are key-2 until"), changed);
+        assertTrue(changed.contains("key-2 is presented; trusted keys: key-2 until"), changed);
         assertThrows(IOException.class, () -> connect(old, keys));
         assertFalse(keys.stillTrusts(existing));
         connect(files.context(), keys);

@@ -98,7 +98,7 @@ class StatusRequestIT {
 
         assertRefused(
                 Optional.empty(), port(true), id, "it requires TLS: set awa.security.keystore to the cluster's keys");
-        assertRefused(open(foreign), port(true), id, "keys: its certificate is none of this cluster's");
+        assertRefused(open(foreign), port(true), id, "keys: its certificate is not trusted by this cluster");
         awaiting().until(() -> hasProblem(true, "keys: "));
         assertRefused(open(own), port(false), clusterId(false), "keys: it has no keys itself");
 

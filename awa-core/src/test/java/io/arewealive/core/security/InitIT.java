@@ -125,7 +125,7 @@ class InitIT {
         InitException refused = refusal("wrong");
 
         assertEquals(65, refused.exitCode());
-        assertTrue(refused.getMessage().contains("the password does not fit"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("the password is incorrect"), refused::getMessage);
         assertFalse(refused.getMessage().contains("not-the-right-one"), refused::getMessage);
     }
 

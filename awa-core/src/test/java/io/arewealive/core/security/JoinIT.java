@@ -125,7 +125,7 @@ class JoinIT {
 
         assertTrue(assertThrows(InitException.class, () -> keys.install(file.bytes()))
                 .getMessage()
-                .contains("more than one stage"));
+                .contains("more than one key rotation stage"));
         assertEquals(1, keys.copy().entries().size());
     }
 

@@ -86,7 +86,7 @@ class OpensslKeysIT {
 
         assertTrue(keys.refresh().orElseThrow().contains("but not the other certificates that it issues"));
         var refusal = assertThrows(CertificateException.class, () -> before.check(keys.presentedCertificate()));
-        assertTrue(refusal.getMessage().endsWith("the same authority, which is not enough"));
+        assertTrue(refusal.getMessage().endsWith("the same certificate authority is not enough"));
         openssl("pkcs12 -export -inkey new.key -in new.pem -certfile old.pem -out keys.p12 -passout pass:" + PASSWORD);
         assertFalse(keys.refresh().orElseThrow().contains("issues"));
         assertEquals(Optional.empty(), keys.authorityWarning());

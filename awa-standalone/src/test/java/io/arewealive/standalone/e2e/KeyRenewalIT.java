@@ -101,7 +101,7 @@ class KeyRenewalIT {
         String entries = keys(box).stream()
                 .map(entry -> entry.alias() + (entry.isKey() ? "" : " \\(certificate only\\)") + " until [\\d-]+")
                 .collect(Collectors.joining(", "));
-        Pattern reloaded = Pattern.compile(KEYS + " was read again: .* trusted are " + entries + "(?![\\d,-])");
+        Pattern reloaded = Pattern.compile(KEYS + " was read again: .* trusted keys: " + entries + "(?![\\d,-])");
         await(box.name() + " uses the file")
                 .atMost(Box.LONGEST)
                 .until(() -> reloaded.matcher(box.log()).find());

@@ -80,14 +80,14 @@ class OtherUsersIT {
 
         Box.Result unreadable = box.runInOwnProcess("config", "check");
         assertEquals(78, unreadable.code(), unreadable::toString);
-        assertTrue(unreadable.err().contains("user daemon may not read"), unreadable::toString);
+        assertTrue(unreadable.err().contains("user daemon is not allowed to read"), unreadable::toString);
 
         giveToService(secret);
         Box.Result readable = box.runInOwnProcess("config", "check");
         assertEquals(0, readable.code(), readable::toString);
         assertFalse(readable.err().contains("wrong"), readable::toString);
         Box.Result otherUser = as(box.directory(), OTHER_USER, awa("config", "check"));
-        assertTrue(otherUser.err().contains("may not read; run this as the user of the server"), otherUser::toString);
+        assertTrue(otherUser.err().contains("is not allowed to read; run this as the user of the server"), otherUser::toString);
     }
 
     private static void startAsService(Box box, String... options) {

@@ -163,7 +163,7 @@ class AutoConfigurationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"wrong, the password does not fit", "'', no password is set"})
+    @CsvSource({"wrong, the password is incorrect", "'', no password is set"})
     void explainsUnusableKeystore(String password, String reason, @TempDir Path directory) throws Exception {
         Path file = Files.createTempFile(directory, "cluster", ".p12"); // private, as key files must be
         var keystore = KeyStore.getInstance("PKCS12");

@@ -106,7 +106,7 @@ final class Variables {
             throw new MissingValueException(
                     true,
                     "names a file that user " + Ownership.processUser()
-                            + " may not read; run this as the user of the server, or change the owner of the file with chown");
+                            + " is not allowed to read; run this as the user of the server, or change the owner of the file with chown");
         } catch (IOException | InvalidPathException e) {
             throw new MissingValueException(true, "names a file that cannot be read (" + e + ")");
         }

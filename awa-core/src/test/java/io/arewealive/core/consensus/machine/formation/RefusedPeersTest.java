@@ -55,7 +55,7 @@ class RefusedPeersTest {
 
     @Test
     void distinguishesCausesAndProblemsWithKeys() {
-        assertTrue(refused.add("10.0.0.1", "keys: its certificate is none of this cluster's", at(0))
+        assertTrue(refused.add("10.0.0.1", "keys: its certificate is not trusted by this cluster", at(0))
                 .isPresent());
         assertTrue(refused.add("10.0.0.1", "another cluster: x", at(0)).isPresent());
         assertFalse(refused.add("10.0.0.1", "another cluster: y", at(1)).isPresent());
@@ -90,7 +90,7 @@ class RefusedPeersTest {
     /** The same refusals, as reported by an isolated node with the wrong keys and by a healthy member. */
     @Test
     void onlyIsolatedNodeIsAdvisedToChangeItsKeysOrName() {
-        refused.add("10.0.0.1", "keys: its certificate is none of this cluster's", at(0));
+        refused.add("10.0.0.1", "keys: its certificate is not trusted by this cluster", at(0));
         refused.add("10.0.0.2", "another name: the cluster there is x, and awa.cluster=y here", at(0));
         List<Problem> alone = new ArrayList<>();
         refused.problems(alone, Wording.COMMANDS, at(1), true, false);
