@@ -28,7 +28,7 @@ public final class WorkNames {
     public static String requireOfJob(String name) {
         if (!Failover.isName(Objects.requireNonNull(name, "name").replace(':', '_'))) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" is not a valid name: " + RULE + "; that of a job may also contain ':'");
+                    "\"" + name + "\" is not a valid name: " + RULE + "; a job name may also contain ':'");
         }
         return name;
     }
@@ -37,7 +37,7 @@ public final class WorkNames {
     public static String requireOfLock(String name) {
         if (!isOfLock(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" is not a valid name of a lock: use 1 to " + MAX_LOCK_BYTES
+                    "\"" + name + "\" is not a valid lock name: use 1 to " + MAX_LOCK_BYTES
                             + " bytes without '/', spaces and control characters, not beginning with '-', and not '.' or '..'");
         }
         return name;

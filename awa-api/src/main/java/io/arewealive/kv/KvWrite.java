@@ -194,7 +194,7 @@ public sealed interface KvWrite {
                                 ? ofKey.key()
                                 : write instanceof OfLease ofLease ? ofLease.lease() : NEW_LEASE)) {
                     throw new IllegalArgumentException(
-                            "two writes of a transaction concern " + subject(write) + "; only one may");
+                            "two writes of a transaction affect " + subject(write) + "; only one is allowed");
                 }
                 needsGrant |= write instanceof Put put && put.lease() == NEW_LEASE;
             }

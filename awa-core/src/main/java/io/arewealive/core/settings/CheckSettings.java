@@ -75,7 +75,7 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
                         .warn(
                                 CheckKeys.ROOTS.name(),
                                 values.origin(CheckKeys.ROOTS),
-                                "there is currently no directory " + root + "; checks find no files there");
+                                "the root directory " + root + " does not currently exist, so checks find no files there");
             }
         }
         for (Path file : files) {

@@ -34,7 +34,7 @@ public final class ClusterSettings {
         }
         if (!spec.get().clusterWide()) {
             return Optional.of(key
-                    + " is a setting of each node; set it in the configuration file of the node and restart the node");
+                    + " is a per-node setting; set it in the configuration file of the node and restart the node");
         }
         Map<String, String> next = new TreeMap<>(current);
         next.put(key, value);

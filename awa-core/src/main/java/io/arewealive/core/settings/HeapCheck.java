@@ -63,7 +63,7 @@ public record HeapCheck(long maxHeapBytes) {
         return Optional.of(
                 "\"" + text + "\" is more than the heap of this JVM, " + (maxHeapBytes >> 20) + "MiB, can hold: "
                         + (fits > 0 ? "set it to " + fits + "MiB at most, or " : "")
-                        + "give the JVM more (-Xmx" + ((requiredHeapBytes(wanted) + (16 << 20)) >> 20)
+                        + "increase the heap (-Xmx" + ((requiredHeapBytes(wanted) + (16 << 20)) >> 20)
                         + "m" + wording.name(StartRemedies.heapNote()) + ")");
     }
 

@@ -33,8 +33,7 @@ final class JmxRules {
                     .warn(
                             ExtensionKeys.JMX_PORT.name(),
                             values.origin(ExtensionKeys.JMX_PORT),
-                            "has no effect if AWA is embedded: the MBeans are in the MBean server of the service, which opens"
-                                    + " a port itself");
+                            "has no effect if AWA is embedded: the MBeans are registered in the application's MBean server, so the application must open the JMX port");
             return;
         }
         checkUsers();

@@ -20,7 +20,7 @@ public final class ProbeAdvice {
             settings.find(part)
                     .filter(text -> OF_BYTES.contains(type) && text.matches("0*([1-9]\\d?|100)"))
                     .ifPresent(text ->
-                            warnings.put(part, text + " means " + text + " bytes; for a share, write " + text + "%"));
+                            warnings.put(part, text + " means " + text + " bytes; for a percentage, write " + text + "%"));
         }
         return warnings;
     }
@@ -32,11 +32,11 @@ public final class ProbeAdvice {
             settings.find(part)
                     .filter(text -> text.matches("\"[^\"]*\"|'[^']*'"))
                     .ifPresent(text ->
-                            warnings.put(part, "its quotes are part of the text; remove them unless that is meant"));
+                            warnings.put(part, "the quotes are part of the value; remove them unless that is intended"));
             settings.find(part)
                     .filter(text -> text.contains(" # "))
                     .ifPresent(text -> warnings.put(
-                            part, "what follows # is part of the text; a comment needs a line of its own"));
+                            part, "the text after # is part of the value; put comments on a separate line"));
         }
         return warnings;
     }

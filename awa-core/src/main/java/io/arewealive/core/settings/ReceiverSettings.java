@@ -140,7 +140,7 @@ public record ReceiverSettings(String name, Map<String, String> settings) implem
                         .warn(
                                 prefix() + "url",
                                 values.origin(prefix() + "url"),
-                                "the login in it has no effect; set user and password instead");
+                                "the credentials in the URL have no effect; set user and password instead");
             }
         } else {
             var unused = new WebhookAccess(read, clock, ignored);

@@ -136,7 +136,7 @@ class ClusterSettingsTest {
     void acceptsOnlyClusterWideSettings() {
         assertTrue(ClusterSettings.refusal(Map.of(), "awa.node.name", "x")
                 .orElseThrow()
-                .contains("setting of each node"));
+                .contains("per-node setting"));
         assertTrue(ClusterSettings.refusal(Map.of(), "awa.profil", "x")
                 .orElseThrow()
                 .contains("awa.profile"));

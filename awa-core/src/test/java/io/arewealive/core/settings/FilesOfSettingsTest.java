@@ -172,7 +172,7 @@ class FilesOfSettingsTest {
         fixture.file("awa.properties", key + "=2s");
 
         assertEquals(
-                key + " (awa.properties:1): has no effect any more; remove it",
+                key + " (awa.properties:1): no longer has any effect; remove it",
                 fixture.load().warnings().get(0).toString());
     }
 
@@ -258,7 +258,7 @@ class FilesOfSettingsTest {
 
         assertEquals("berlin", config.identity().cluster());
         assertEquals(
-                List.of("aw.cluster (awa.properties:2): is no setting and has no effect; did you mean awa.cluster"),
+                List.of("aw.cluster (awa.properties:2): is not a known setting and has no effect; did you mean awa.cluster"),
                 config.warnings().stream().map(Object::toString).toList());
     }
 

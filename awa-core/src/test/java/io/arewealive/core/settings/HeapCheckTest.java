@@ -24,7 +24,7 @@ class HeapCheckTest {
         assertEquals(Optional.empty(), launcher.refusal(Map.of(), Wording.COMMANDS));
         assertEquals(Optional.empty(), launcher.refusal(sized("37MiB"), Wording.COMMANDS));
         assertEquals(
-                "\"128MiB\" is more than the heap of this JVM, 255MiB, can hold: set it to 37MiB at most, or give the JVM more"
+                "\"128MiB\" is more than the heap of this JVM, 255MiB, can hold: set it to 37MiB at most, or increase the heap"
                         + " (-Xmx744m; for awa server in AWA_JAVA_OPTS)",
                 launcher.refusal(sized("128MiB"), Wording.COMMANDS).orElseThrow());
     }

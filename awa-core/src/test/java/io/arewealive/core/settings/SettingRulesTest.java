@@ -116,7 +116,7 @@ class SettingRulesTest {
                 fixture.option("awa.checks.roots", missing.toString()).load();
 
         assertEquals(
-                List.of("there is currently no directory " + missing + "; checks find no files there"),
+                List.of("the root directory " + missing + " does not currently exist, so checks find no files there"),
                 config.warnings().stream().map(ConfigProblem::message).toList());
     }
 

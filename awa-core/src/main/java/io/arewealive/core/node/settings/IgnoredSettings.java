@@ -85,7 +85,7 @@ public final class IgnoredSettings {
                 key,
                 own,
                 effective,
-                changeable.values().containsKey(key) ? ", and adopts only a new value that all nodes have" : "",
+                changeable.values().containsKey(key) ? ", and adopts a new value only when all nodes have that value" : "",
                 Wording.COMMANDS.name(Remedies.changeSetting(key, own)));
     }
 }

@@ -133,7 +133,7 @@ public final class ClusterInfo {
                             problems.warn(
                                     KEYS.getOrDefault(name, name),
                                     FILE + " key " + name,
-                                    "is set more than once, and the last one in lower case applies; keep one");
+                                    "is set more than once, and the last lowercase entry applies; keep only one");
                         }
                     }
                     default -> {}

@@ -57,7 +57,7 @@ final class PropertiesFile {
         } catch (CharacterCodingException e) {
             return unreadable("is not in UTF-8; save it in UTF-8");
         } catch (NoSuchFileException e) {
-            return unreadable("does not exist; create it or name another file");
+            return unreadable("does not exist; create it or specify another file");
         } catch (IOException e) {
             return unreadable("cannot be read (" + e + "); check its owner and permissions");
         }
@@ -88,7 +88,7 @@ final class PropertiesFile {
                     problems.warn(
                             line.key(),
                             shownAs + place,
-                            "is set again in another spelling, which has no effect beside " + shownAs
+                            "is set again with a different spelling, which is overridden by " + shownAs
                                     + lines.suffix(line.key()) + "; keep one line");
                 } else {
                     texts.computeIfAbsent(line.key(), any -> new ArrayList<>()).add(anchored(line));

@@ -37,7 +37,7 @@ final class SecretLeaks {
                 problems.error(
                         entry.getKey(),
                         entry.getValue().origin(),
-                        "contains the text of a secret and would be shown; set it to something else");
+                        "contains the value of a secret setting, which would expose the secret; set it to something else");
             }
             return leaks;
         });

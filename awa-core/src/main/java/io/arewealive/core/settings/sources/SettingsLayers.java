@@ -157,7 +157,7 @@ public final class SettingsLayers {
                 problems.error(
                         Keys.CONFIG.name(),
                         layer.origin(Keys.CONFIG.name()),
-                        "a configuration file cannot name another one; use the option --config, -Dawa.config or AWA_CONFIG");
+                        "a configuration file cannot refer to another configuration file; use the option --config, -Dawa.config or AWA_CONFIG");
             }
         });
         return read;
@@ -191,13 +191,13 @@ public final class SettingsLayers {
     private void rejectUnknown(SettingsLayer layer) {
         for (String key : layer.keys()) {
             if (Catalogue.isRetired(key)) {
-                problems.warn(key, layer.origin(key), "has no effect any more; remove it");
+                problems.warn(key, layer.origin(key), "no longer has any effect; remove it");
             } else if (key.startsWith(Catalogue.PREFIX) && Catalogue.find(key).isEmpty()) {
                 reject(layer, key);
             } else if (!key.startsWith(Catalogue.PREFIX)) {
                 Catalogue.findMisspelled(key)
                         .ifPresent(meant -> problems.warn(
-                                key, layer.origin(key), "is no setting and has no effect; did you mean " + meant));
+                                key, layer.origin(key), "is not a known setting and has no effect; did you mean " + meant));
             }
         }
     }
@@ -228,6 +228,6 @@ public final class SettingsLayers {
                 .map(KeySpec::environmentName)
                 .orElse("");
         problems.warn(
-                variable, Origins.variable(variable), "is not known and has no effect; the nearest one is " + nearest);
+                variable, Origins.variable(variable), "is not known and has no effect; the most similar variable is " + nearest);
     }
 }

@@ -56,7 +56,7 @@ public final class SettingsMerge {
                     .ifPresent(current -> problems.warn(
                             key,
                             layer.origin(key),
-                            "is the former name of " + current + ", and has no effect beside it; remove it"));
+                            "is the former name of " + current + ", and has no effect because the new name is also set; remove the former name"));
         }
     }
 

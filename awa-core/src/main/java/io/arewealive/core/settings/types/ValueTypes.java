@@ -124,7 +124,7 @@ public final class ValueTypes {
                 text -> {
                     if (PASSWORD_IN_URL.matcher(text).find()) {
                         throw new IllegalArgumentException(
-                                "the URL (not shown) contains a password; remove it and set the user and the password as settings of their own");
+                                "the URL (not shown) contains a password; remove it and set the user and the password as separate settings");
                     }
                     return text;
                 },

@@ -94,7 +94,7 @@ class DriversIT {
     void rejectsIncompleteDriverSettingsBeforeStart() throws IOException {
         assertEquals("missing setting awa.hooks.proxy.start", refusal(node().set("awa.hooks.proxy.kind", "script")));
         assertEquals(
-                "there is no driver of the kind \"slack\"; available are log, script, webhook on this class path",
+                "there is no driver of the kind \"slack\"; the available kinds are log, script, webhook on this class path",
                 refusal(node().set("awa.hooks.proxy.kind", "slack")));
         assertEquals("missing setting awa.hooks.proxy.kind", refusal(node().set("awa.hooks.proxy.start", "x")));
     }
