@@ -54,7 +54,7 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
         } catch (SQLException e) {
             String message = "the table awa_discovery cannot be written: " + config.masked(FailureText.of(e))
                     + (isReadOnly
-                            ? "; the DataSource is read-only, and AWA needs one that may write to the primary"
+                            ? "; the DataSource is read-only, and AWA needs a DataSource with write access to the primary"
                             : "");
             if (isReadOnly || LASTING_ERRORS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
                 LOG.error("node={} {}", threads.node(), message);

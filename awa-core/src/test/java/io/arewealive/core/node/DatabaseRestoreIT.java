@@ -128,7 +128,7 @@ class DatabaseRestoreIT {
         write(nodes.get(0), LATER);
         if (dropsSchema) {
             application.execute(DROP_SCHEMA);
-            application.awaitWarning("AWA waits for its restore");
+            application.awaitWarning("AWA waits until the table is restored");
         }
 
         String[] words = restore.replace("DUMP", dump).split(" ", -1);

@@ -79,7 +79,7 @@ class ChangeRow {
         }
         Bytes encoded = ChangeCodec.encode(change);
         if (ChangeCodec.crc(encoded) != crc || !new ChangeRow(change).columns().equals(columns())) {
-            throw new BadRow("nodes_changes row " + id + " is not what was written (crc)");
+            throw new BadRow("nodes_changes row " + id + " does not match its checksum (crc)");
         }
         if (!ChangeCodec.next(change.previousHash(), encoded).equals(change.hash())) {
             throw new BadRow("nodes_changes row " + id + " does not have the hash " + hash);

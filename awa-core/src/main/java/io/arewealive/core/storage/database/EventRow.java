@@ -76,7 +76,7 @@ class EventRow {
     Event verified() {
         try {
             if (checksum() != crc) {
-                throw new BadRow("it is not what was written (crc)");
+                throw new BadRow("it does not match its checksum (crc)");
             }
             return new Event(
                     RowJson.constant(EventStream.class, stream),

@@ -67,7 +67,7 @@ final class HostBackend implements StoreBackend {
             return place.source().getConnection();
         } catch (SQLException e) {
             throw new UnfitDatabaseException(
-                    "the host's database cannot be reached: " + e.getMessage() + "; AWA retries automatically", e);
+                    "the application's database cannot be reached: " + e.getMessage() + "; AWA retries automatically", e);
         }
     }
 
@@ -93,7 +93,7 @@ final class HostBackend implements StoreBackend {
 
     @Override
     public String toString() {
-        return "the tables " + schema.prefix() + "* in the host's database";
+        return "the tables " + schema.prefix() + "* in the application's database";
     }
 
     private Database database() {

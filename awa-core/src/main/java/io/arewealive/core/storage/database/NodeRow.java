@@ -90,7 +90,7 @@ class NodeRow {
             throw new BadRow("nodes row " + id + " does not contain a node: " + e.getMessage(), e);
         }
         if (checksum(node) != crc || !new NodeRow(node, version).columns().equals(columns())) {
-            throw new BadRow("nodes row " + id + " is not what was written (crc)");
+            throw new BadRow("nodes row " + id + " does not match its checksum (crc)");
         }
         return node;
     }

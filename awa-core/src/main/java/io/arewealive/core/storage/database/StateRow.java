@@ -110,7 +110,7 @@ class StateRow {
             throw new BadRow("the state row cannot be read: " + e.getMessage(), e);
         }
         if (totals.checksum(format) != crc) {
-            throw new BadRow("the state row is not what was written (crc)");
+            throw new BadRow("the state row does not match its checksum (crc)");
         }
         return totals;
     }

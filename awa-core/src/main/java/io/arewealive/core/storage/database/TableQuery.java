@@ -85,7 +85,7 @@ public interface TableQuery<T> {
         }
         throw new SQLException(
                 "permission denied for " + schema + "." + table
-                        + "; grant the database user access to it and its schema. Only for a separate cluster, create another table",
+                        + "; grant the database user access to it and its schema. Create another table only if you want a separate cluster",
                 ACCESS_DENIED);
     }
 

@@ -193,7 +193,7 @@ public final class DiscoveryTable {
             String reason = createsTable
                     ? e.getMessage()
                     : FailureText.firstLine(e)
-                            + "; with awa.discovery.create-table=false, wait for its restore, or create it yourself";
+                            + "; with awa.discovery.create-table=false, wait until the table is restored, or create it yourself";
             throw new SQLException(
                     findInOtherSchema(connection, e).orElse(reason) + ": " + sql.createTableForOperators(),
                     e.getSQLState(),
@@ -219,7 +219,7 @@ public final class DiscoveryTable {
                 .map(
                         names -> "it cannot be read in the default schema (" + FailureText.firstLine(reading)
                                 + "), but exists in " + String.join(", ", names)
-                                + "; set awa.discovery.schema to use that table. Only for a separate cluster, create another one");
+                                + "; set awa.discovery.schema to use that table. Create another table only if you want a separate cluster");
     }
 
     private DiscoverySql dialect(LimitedConnection connection) throws SQLException {
@@ -252,11 +252,11 @@ public final class DiscoveryTable {
             }
             if (wasPresent.getAndSet(false)) {
                 LOG.warn(
-                        "cluster={} the table awa_discovery has vanished, or may no longer be read; {} (see database-backup.md)",
+                        "cluster={} the table awa_discovery has disappeared or is no longer readable; {} (see database-backup.md)",
                         cluster,
                         createsTable
                                 ? "AWA creates it again, which makes a restore fail: restore with pg_restore --clean --if-exists -1, or set awa.discovery.create-table=false beforehand"
-                                : "AWA waits for its restore, because awa.discovery.create-table=false");
+                                : "AWA waits until the table is restored, because awa.discovery.create-table=false");
             }
             throw e;
         }

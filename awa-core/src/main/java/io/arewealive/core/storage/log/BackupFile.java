@@ -70,7 +70,7 @@ public record BackupFile(
     public static BackupFile read(byte[] file) {
         var in = new WireReader(Bytes.owning(file));
         if (file.length < Long.BYTES + Integer.BYTES + CHECK || in.i64() != MAGIC) {
-            throw new BadBackupException("it is not a backup of AWA");
+            throw new BadBackupException("it is not an AWA backup");
         }
         int format = in.i32();
         if (format > FORMAT) {

@@ -258,7 +258,7 @@ public final class DataDirectory implements AutoCloseable {
     public synchronized FileLog openLog(LogOptions options, LongSupplier nanos) {
         try {
             if (file.hasLog() && !hasSegments(logDisk)) {
-                throw new DamagedException(logDisk.name(), -1, "the log is missing, and with it term and vote");
+                throw new DamagedException(logDisk.name(), -1, "the log is missing, so the node's Raft term and vote are lost");
             }
             FileLog log = FileLog.open(logDisk, options, nanos);
             if (!file.hasLog() || !counted) {
@@ -337,7 +337,7 @@ public final class DataDirectory implements AutoCloseable {
             throw new DamagedException(
                     disk.name() + "/" + IdentityFile.NAME,
                     -1,
-                    "it is missing, but there is a log of the node that it identified");
+                    "the identity file is missing, but the node's log still exists");
         }
         IdentityFile last = found.orElseGet(() -> new IdentityFile(Identity.create(clusterName), false));
         IdentityFile next = new IdentityFile(last.identity().started(), last.hasLog());

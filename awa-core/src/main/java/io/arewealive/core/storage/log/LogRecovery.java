@@ -133,7 +133,7 @@ record LogRecovery(
         private LogRecovery withoutSegments() {
             if (snapshot.isPresent() || damagedSnapshot != null) {
                 throw new DamagedException(
-                        disk.name(), -1, "there is a snapshot, but no " + SEGMENT + " file: term and vote are lost");
+                        disk.name(), -1, "there is a snapshot, but no " + SEGMENT + " file, so the node's Raft term and vote are lost");
             }
             return new LogRecovery(RecoveredState.empty(), 0, snapshot, List.of(), 0, repairs, notes);
         }
@@ -165,7 +165,7 @@ record LogRecovery(
                 replay.play(path(segment.name()), scan);
                 segments.add(scan.header());
                 if (scan.torn() > 0) {
-                    notes.add(path(segment.name()) + ": cut a batch that was incomplete when the last run ended");
+                    notes.add(path(segment.name()) + ": discarded a batch that was only partly written when the node last stopped");
                 }
                 if (i == names.size() - 1) {
                     finish(segment);
@@ -179,7 +179,7 @@ record LogRecovery(
                     throw new DamagedException(
                             path(segment.name()),
                             (long) scan.end() * SegmentBlock.BYTES,
-                            "its end is missing: the next segment is used only after this one was sealed");
+                            "the segment is truncated: its end marker is missing, although the next segment is in use");
                 }
                 segment = next;
             }
@@ -224,7 +224,7 @@ record LogRecovery(
             if (replay.base() <= snapshotIndex) {
                 if (damagedSnapshot != null) {
                     notes.add(damagedSnapshot.getMessage()
-                            + " It is not needed: the log still contains everything that is in it.");
+                            + " It is not needed: the log still contains all entries of this snapshot.");
                 }
                 return;
             }

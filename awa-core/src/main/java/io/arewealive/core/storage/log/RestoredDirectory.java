@@ -103,7 +103,7 @@ public final class RestoredDirectory {
                         Reason.NOT_EMPTY,
                         directory + " is not empty (" + first.get().getFileName()
                                 + " is in it), and a backup can be restored only to an empty directory. Nothing was"
-                                + " changed; specify another directory (--data), or move this one away");
+                                + " changed; specify another directory (--data), or rename this one");
             }
         }
     }

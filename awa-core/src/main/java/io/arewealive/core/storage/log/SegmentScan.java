@@ -92,7 +92,7 @@ record SegmentScan(SegmentHeader header, List<LogRecord> records, int end, int t
                     continue;
                 }
                 if (sealed) {
-                    throw damage(block, "there is data after the seal of the segment");
+                    throw damage(block, "there is data after the segment's end marker");
                 }
                 if (block > at) {
                     if (batch < 0) {

@@ -118,7 +118,7 @@ record HikariPool(Class<?> type, Object config, Object pool) {
     /** Opens a connection as the pool would now, but outside of it. */
     Connection connect(Credentials credentials) throws SQLException {
         var driver = (DataSource) get(pool.getClass(), pool, "getUnwrappedDataSource")
-                .orElseThrow(() -> new SQLException("this version of HikariCP does not reveal its driver"));
+                .orElseThrow(() -> new SQLException("this version of HikariCP does not expose its driver"));
         return credentials.user().isEmpty()
                 ? driver.getConnection()
                 : driver.getConnection(

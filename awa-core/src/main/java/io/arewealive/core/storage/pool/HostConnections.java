@@ -258,7 +258,7 @@ public final class HostConnections implements Connections, AutoCloseable {
             if (isWrapped(pool)) {
                 session.orElseThrow().applyTo(connection);
             } else if (!SessionState.of(connection).allowsFurtherConnection()) {
-                throw new SQLException("this database is not made for a further connection");
+                throw new SQLException("this database does not support an additional connection");
             }
             return connection;
         } catch (SQLException | RuntimeException | LinkageError e) {

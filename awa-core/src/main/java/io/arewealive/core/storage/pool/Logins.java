@@ -76,6 +76,6 @@ final class Logins {
     }
 
     static SQLException unanswered() {
-        return new SQLException("the database does not answer a login", NO_CONNECTION);
+        return new SQLException("the database does not respond to login attempts", NO_CONNECTION);
     }
 }

@@ -94,7 +94,7 @@ final class DatabaseTieBreaker implements TieBreaker {
                             ProblemCode.TABLE_DUPLICATES,
                             Severity.CRITICAL,
                             "the table awa_witness has several rows for the cluster " + clusterId,
-                            "keep only one with the greatest record_number; then "
+                            "keep only one row, with the highest record_number; then "
                                     + KEY.repair(connection.product(), ""));
                 }
                 connection.endTransaction(true); // otherwise the next read would see the same data again

@@ -128,7 +128,7 @@ class DamagedFilesIT {
                 List.of("1"),
                 Sql.rows(Hsql.inFiles(accepted), "SELECT COUNT(*) FROM nodes_changes WHERE data LIKE '%10.9.%'"));
         Hsql.release(accepted);
-        assertTrue(outcome(data).contains("is not what was written (crc)"));
+        assertTrue(outcome(data).contains("does not match its checksum (crc)"));
     }
 
     @Test

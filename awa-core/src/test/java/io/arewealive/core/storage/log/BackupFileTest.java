@@ -66,6 +66,6 @@ class BackupFileTest {
 
         var refused = assertThrows(BadBackupException.class, () -> BackupFile.read(other));
 
-        assertEquals("it is not a backup of AWA", refused.getMessage());
+        assertEquals("it is not an AWA backup", refused.getMessage());
     }
 }

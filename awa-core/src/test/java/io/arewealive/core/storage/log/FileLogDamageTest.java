@@ -212,7 +212,7 @@ class FileLogDamageTest {
         }
         files.put(LogRecovery.segmentName(1), older);
 
-        assertRefusedAndUntouched(files, "its end is missing");
+        assertRefusedAndUntouched(files, "the segment is truncated");
     }
 
     @Test
@@ -261,7 +261,7 @@ class FileLogDamageTest {
 
         try (FileLog log = FileLog.open(disk, SMALL, () -> 0)) {
             assertEquals(entries(5, 15, 3), log.recovered().entries());
-            assertTrue(log.notes().get(0).startsWith("sim/" + LAST + ": cut a batch"), log.notes()::toString);
+            assertTrue(log.notes().get(0).startsWith("sim/" + LAST + ": discarded a batch"), log.notes()::toString);
         }
         assertArrayEquals(
                 new byte[2 * SegmentBlock.BYTES],
