@@ -119,7 +119,7 @@ class SavedFilesTest {
 
         CommandFailed refused = assertThrows(CommandFailed.class, () -> new ScriptVariables(file));
 
-        assertTrue(refused.getMessage().matches(".*(byte order mark|line ends of Windows).*"), refused::getMessage);
+        assertTrue(refused.getMessage().matches(".*(byte order mark|Windows line endings).*"), refused::getMessage);
     }
 
     private Shell shell() {

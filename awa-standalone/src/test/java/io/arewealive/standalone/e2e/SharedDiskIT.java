@@ -113,7 +113,7 @@ class SharedDiskIT {
         }
 
         writeFenceFile(host -> "fence_dummy status_file=" + home.resolve("power-" + host));
-        awaitText(other(), "doctor", "fence_dummy reports that it is off, although it runs");
+        awaitText(other(), "doctor", "fence_dummy reports that the host is powered off, although its node is online");
         Path power = Files.writeString(home.resolve("power-" + holder), "on");
         failOver("host failure, with fence_dummy", () -> hosts.switchOff(holder));
         assertEquals("off", Files.readString(power));

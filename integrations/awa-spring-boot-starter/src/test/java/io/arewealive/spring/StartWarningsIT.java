@@ -66,7 +66,7 @@ class StartWarningsIT {
                 "rare() is first called",
                 "background() is also @LeaderOnly",
                 "nightly() is also @Scheduled",
-                "is due on other days")) {
+                "is due on different days")) {
             assertTrue(output.getAll().contains(text), text);
         }
         assertFalse(output.getAll().contains("harmless"), output::getAll);

@@ -24,11 +24,11 @@ record AgentLine(String agent, Map<String, String> parameters) {
     /** @throws IllegalArgumentException with the cause, which contains no value, because that may be a password */
     static AgentLine parse(String line) {
         if (CONTROL.matcher(line).find()) {
-            throw new IllegalArgumentException("it has a control character, or is not in UTF-8; correct that");
+            throw new IllegalArgumentException("it has a control character, or is not in UTF-8; remove the character, or save the file in UTF-8");
         }
         String[] parts = line.strip().split("\\s+", 2);
         if (parts[0].isEmpty() || parts[0].contains("=")) {
-            throw new IllegalArgumentException("it names no agent; begin with the agent, and add its parameters");
+            throw new IllegalArgumentException("no agent is specified; begin with the agent, followed by its parameters");
         }
         String rest = parts.length > 1 ? parts[1] : "";
         Map<String, String> parameters = new TreeMap<>();
@@ -38,7 +38,7 @@ record AgentLine(String agent, Map<String, String> parameters) {
             if (!next.region(at, rest.length()).lookingAt()) {
                 throw new IllegalArgumentException(
                         "the text after " + last
-                                + " is no parameter; write NAME=VALUE, with quotes around a value that has spaces, and comments in their own lines");
+                                + " is not a parameter; write NAME=VALUE, with quotes around a value that has spaces, and comments on separate lines");
             }
             last = next.group(1);
             String value = Stream.of(next.group(2), next.group(3), next.group(4))

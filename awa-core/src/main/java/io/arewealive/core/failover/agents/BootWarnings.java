@@ -18,16 +18,16 @@ record BootWarnings(String unit, List<String> properties, Set<String> agents) {
         List<String> starters =
                 values("StartedBy=").filter(this::isOutside).distinct().toList();
         if (properties.contains("UnitFileState=enabled")) {
-            warnings.add("it starts at boot, and then runs twice; run on each host: systemctl disable " + unit);
+            warnings.add("it starts at boot, so it would run on two hosts at once; run on each host: systemctl disable " + unit);
         } else if (isGenerated() && !starters.isEmpty()) {
             warnings.add("it starts at boot with " + String.join(", ", starters)
-                    + ", and then runs twice; on each host, " + remedy());
+                    + ", so it would run on two hosts at once; on each host, " + remedy());
         } else if (properties.contains("UnitFileState=static")) {
             starters.stream()
                     .filter(starter -> starter.endsWith(".target"))
                     .findFirst()
                     .ifPresent(target -> warnings.add("it starts with " + target
-                            + ", and then runs twice; on each host, remove that dependency"));
+                            + ", so it would run on two hosts at once; on each host, remove that dependency"));
         }
         values("Trigger=")
                 .map(line -> List.of(line.split(" ", 2)))
@@ -51,7 +51,7 @@ record BootWarnings(String unit, List<String> properties, Set<String> agents) {
             return "add the option noauto to its line in /etc/fstab, and let no other unit require it";
         }
         return unit.startsWith("postgresql@")
-                ? "write manual into the start.conf of the database in /etc/postgresql, and run systemctl daemon-reload"
+                ? "set the startup mode to manual in the database's start.conf in /etc/postgresql, and run systemctl daemon-reload"
                 : "remove that dependency where it is generated";
     }
 

@@ -36,7 +36,7 @@ public final class FenceAgent {
         this.line = line;
         if (!line.agent().matches("fence_[\\w.-]+|/.+")) {
             throw new IllegalArgumentException(
-                    "it names no fence agent; begin with one such as fence_ipmilan, or with an absolute path");
+                    "no fence agent is specified; begin with an agent such as fence_ipmilan, or with an absolute path");
         }
         if (!List.of("off", "reboot").contains(action())) {
             throw new IllegalArgumentException("its action must be off or reboot");
@@ -80,7 +80,7 @@ public final class FenceAgent {
         if (status.exitCode().orElse(0) != STATUS_OFF) {
             return failure(status);
         }
-        return Optional.of(line.agent() + " reports that it is off, although it runs")
+        return Optional.of(line.agent() + " reports that the host is powered off, although its node is online")
                 .filter(any -> isOnline.getAsBoolean());
     }
 

@@ -27,7 +27,7 @@ public record FenceChain(List<FenceAgent> agents) {
         List<String> failures = new ArrayList<>();
         for (FenceAgent agent : agents) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("the fence was given up");
+                throw new InterruptedException("fencing was abandoned");
             }
             Optional<String> failure = agent.fence(exec);
             if (failure.isEmpty()) {

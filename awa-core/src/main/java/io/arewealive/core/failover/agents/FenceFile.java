@@ -45,7 +45,7 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
         } catch (NoSuchFileException e) {
             return unusable(file, file + " does not exist; create it");
         } catch (AccessDeniedException e) {
-            return unusable(file, file + " may not be read by user " + Ownership.processUser() + "; change its owner");
+            return unusable(file, file + " is not readable by user " + Ownership.processUser() + "; change its owner");
         } catch (IOException e) {
             return unusable(file, file + " cannot be read: " + e.getMessage());
         }
@@ -67,13 +67,13 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
             String place = file + ", line " + (index + 1) + ": ";
             Matcher line = LINE.matcher(text);
             if (!line.matches()) {
-                errors.add(place + "it names no node; write NODE = AGENT NAME=VALUE in one line");
+                errors.add(place + "no node is specified; write NODE = AGENT NAME=VALUE on one line");
                 continue;
             }
             String device = line.group(1) + "/" + Objects.requireNonNullElse(line.group(2), "1");
             if (!devices.add(device)) {
                 agents.remove(device); // one of the two would switch off another host
-                errors.add(place + "it is the second one for " + line.group(1)
+                errors.add(place + "duplicate entry for " + line.group(1)
                         + "; keep one, or number its devices as in " + line.group(1) + "/2");
             } else {
                 try {

@@ -121,7 +121,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
             List<String> warnings = new ArrayList<>(found.warnings());
             if (needsPacemaker()) {
                 warnings.add(
-                        "it needs the programs of Pacemaker, so it does not work here; use another agent or a systemd unit");
+                        "it requires Pacemaker's tools, so it does not work here; use another agent or a systemd unit");
             }
             return new Inspection(found.limits(), found.errors(), warnings);
         } finally {

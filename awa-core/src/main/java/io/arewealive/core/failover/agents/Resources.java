@@ -53,7 +53,7 @@ public final class Resources {
             try {
                 if (all.size() == MAX_RESOURCES) {
                     throw new IllegalArgumentException(
-                            "a package has at most " + MAX_RESOURCES + " resources; divide it");
+                            "a package has at most " + MAX_RESOURCES + " resources; split it into several packages");
                 }
                 all.add(parse(key, AgentLine.parse(properties.getOrDefault(key, "")), instances));
             } catch (IllegalArgumentException e) {
@@ -72,14 +72,14 @@ public final class Resources {
         if (systemd.matches()) {
             if (!line.parameters().isEmpty()) {
                 throw new IllegalArgumentException(
-                        "a systemd unit has no parameters but op_start_timeout, op_stop_timeout and op_monitor_timeout; remove them");
+                        "a systemd unit accepts only the parameters op_start_timeout, op_stop_timeout and op_monitor_timeout; remove the others");
             }
             return new SystemdUnit(label, systemd.group(1), limits);
         }
         Matcher ocf = OCF.matcher(line.agent());
         if (!ocf.matches() && !line.agent().startsWith("/")) {
             throw new IllegalArgumentException(line.agent()
-                    + " is no agent; write ocf:PROVIDER:TYPE, as in ocf:heartbeat:Filesystem, or systemd:UNIT");
+                    + " is not an agent; write ocf:PROVIDER:TYPE, as in ocf:heartbeat:Filesystem, or systemd:UNIT");
         }
         if (line.parameters().keySet().stream().anyMatch(name -> name.contains("-"))) {
             throw new IllegalArgumentException("the name of a parameter has a hyphen; use letters, digits and _");

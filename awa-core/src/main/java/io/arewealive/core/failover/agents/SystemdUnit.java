@@ -96,7 +96,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
         List<String> warnings = new ArrayList<>(new BootWarnings(unit, properties, agents).find());
         if (properties.contains("RemainAfterExit=yes") || unit.endsWith(".target")) {
             warnings.add(
-                    "it stays active without a process, so a crash goes unnoticed; name the unit that has the process, such as postgresql@15-main for postgresql");
+                    "it stays active without a process, so a crash goes unnoticed; specify the unit that runs the process, such as postgresql@15-main for postgresql");
         }
         return warnings;
     }
@@ -113,11 +113,11 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 ResourceAction action = line.startsWith("TimeoutStart") ? ResourceAction.START : ResourceAction.STOP;
                 warnings.put(
                         action,
-                        "systemd limits its " + action.word() + " to " + time + ", but AWA takes it for failed after "
+                        "systemd limits its " + action.word() + " to " + time + ", but AWA treats the operation as failed after "
                                 + JOB_LIMIT.toSeconds() + " s"
                                 + (action == ResourceAction.STOP
                                         ? ", unless the stop is planned. " + KILL_WARNING
-                                        : "; if it needs more, state that time with " + action.parameter()));
+                                        : "; if the unit needs more time, set " + action.parameter()));
             }
         }
         return warnings;

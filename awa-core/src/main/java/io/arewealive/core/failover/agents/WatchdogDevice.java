@@ -45,7 +45,7 @@ public record WatchdogDevice(Path path, Duration timeout) {
         Path attributes = Path.of("/sys/class/watchdog", name.equals("watchdog") ? "watchdog0" : name);
         if (type != CHARACTER_DEVICE || !Files.exists(attributes.resolve("nowayout"))) {
             throw new IOException(
-                    "it is no watchdog that /sys/class/watchdog describes; correct awa.packages.watchdog");
+                    "it is not a watchdog device listed in /sys/class/watchdog; correct awa.packages.watchdog");
         }
         if (!Files.readString(attributes.resolve("nowayout")).strip().equals("0")) {
             throw new IOException("it could never be disarmed; load its driver with nowayout=0");

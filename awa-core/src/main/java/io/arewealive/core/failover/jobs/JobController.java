@@ -94,7 +94,7 @@ public final class JobController {
         DueTimes times = DueTimes.of(schedule, options);
         if (times.hasChangedDays()) {
             LOG.warn(
-                    "node={} job {}: \"{}\" is due on other days than in earlier builds of AWA, because six fields now follow Spring;"
+                    "node={} job {}: \"{}\" is due on different days than in earlier builds of AWA, because six-field cron expressions now follow Spring's rules;"
                             + " check that these days are intended (see upgrade-notes.md)",
                     threads.node(),
                     name,

@@ -149,7 +149,7 @@ final class Drivers {
         }
         if (localDrivers.containsKey(status.name())) {
             throw new IllegalArgumentException(
-                    "this node has a driver named " + status.name() + " already; choose another name");
+                    "this node already has a driver named " + status.name() + "; choose another name");
         }
         if (attended.size() >= MAX_REMOTE_DRIVERS) {
             throw new IllegalArgumentException(

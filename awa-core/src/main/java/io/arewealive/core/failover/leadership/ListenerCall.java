@@ -26,7 +26,7 @@ final class ListenerCall {
         reportedNanos = nowNanos;
         var report = new TimeoutException("it has not returned for "
                 + Duration.ofNanos(nowNanos - beginNanos).toSeconds()
-                + " s; this node leads, but cannot start the tasks and hooks of that leadership before");
+                + " s; this node is the leader, but cannot start the tasks and hooks of that leadership until the listener returns");
         report.setStackTrace(thread.getStackTrace());
         return Optional.of(report);
     }

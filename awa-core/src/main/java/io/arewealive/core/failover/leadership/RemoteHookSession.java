@@ -15,7 +15,7 @@ final class RemoteHookSession implements StoppableListener {
 
     /** The problem of a driver that has stopped polling. The leadership is not released, because its work may still be running. */
     static final String NOT_POLLING =
-            "its process has ended or hangs, and what it started may still be running, so no other node takes over; start the driver there again";
+            "its process has exited or hangs, and the work that it started may still be running, so no other node takes over; start the driver there again";
 
     /** A driver that has not polled for longer has ended or hangs. */
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);

@@ -208,7 +208,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         definition.nodes().forEach(node -> requireNode(PackageChange.move(name, node)));
         new PackageRelations(all).contradiction().ifPresent(why -> {
             throw new RejectedException("package \"" + name + "\" conflicts with other packages: " + why
-                    + "; change the setting before, together or apart of one of them");
+                    + "; change the before, together or apart setting of one of these packages");
         });
         for (String each : all.keySet()) {
             var view = new PackageView(each, records, status, now);
@@ -238,7 +238,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                             .isEmpty();
             if (isUnable || row.protocol().orElse(Protocol.VERSION) < Protocol.LEASE_CHANGES) {
                 throw notKeepable(
-                        name, row.name() + " has not reported that it supports that; upgrade all servers first");
+                        name, row.name() + " has not reported support for this feature; upgrade all servers first");
             }
         }
         return write(name, view.desired().keptRunning(window));
@@ -256,7 +256,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 || !relations.predecessors(name).isEmpty()
                 || !relations.followers(name).isEmpty()
                 || !relations.apart(name).isEmpty()) {
-            throw notKeepable(name, "before, together or apart ties it to other packages; use an ordinary maintenance");
+            throw notKeepable(name, "a before, together or apart setting ties it to other packages; use an ordinary maintenance");
         }
     }
 

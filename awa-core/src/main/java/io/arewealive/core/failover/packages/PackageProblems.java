@@ -186,7 +186,7 @@ public final class PackageProblems {
                 SubjectKind.PACKAGE.of(view.name()),
                 "AWA has stopped it, and starts it "
                         + (view.resumption().isPresent()
-                                ? "again when all its servers and the packages before it run"
+                                ? "again when all its servers and the packages that must start before it are running"
                                 : "only after its maintenance"),
                 "to start it now: "
                         + wording.name(Remedies.endMaintenanceFor(PackageController.LEADERSHIP + view.name()))));

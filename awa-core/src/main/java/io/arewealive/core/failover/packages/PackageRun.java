@@ -83,7 +83,7 @@ final class PackageRun {
     CallResult start() throws IOException, InterruptedException {
         StopSupervisor supervisor = supervisors.add(this);
         if (!supervisor.exitProofDigest().equals(start.run().stoppedDigest())) {
-            return CallResult.failed("the shell that stops packages has ended");
+            return CallResult.failed("the stop supervisor has exited");
         }
         while (!supervisors.extendPermission()) { // until the lease is renewed, or this call is cancelled
             Thread.sleep(POLL_MILLIS);

@@ -76,7 +76,7 @@ final class StopSupervisorClient {
             if (runs.stream().noneMatch(PackageRun::isStopping)
                     && supervisor.isPresent()
                     && supervisor.get().keepsRunning()) {
-                threads.failed("the shell that stops packages", e);
+                threads.failed("the stop supervisor", e);
             }
         }
     }

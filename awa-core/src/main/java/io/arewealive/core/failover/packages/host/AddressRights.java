@@ -41,7 +41,7 @@ final class AddressRights {
     }
 
     private static String explain(Execution failed) {
-        return "this server may not change the IP addresses of its host ("
+        return "this server lacks permission to change the IP addresses of its host ("
                 + failed.err().strip()
                 + "); run it as root, or give it AmbientCapabilities=CAP_NET_ADMIN CAP_NET_RAW in its systemd unit,"
                 + " and restart it";

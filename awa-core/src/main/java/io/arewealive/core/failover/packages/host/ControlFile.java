@@ -99,7 +99,7 @@ public record ControlFile(
         List<String> notices = new ArrayList<>();
         boolean isText = SmallFile.isText(bytes);
         if (!isText) {
-            notices.add(file + " is not in UTF-8, so characters beyond ASCII are lost; save it in UTF-8");
+            notices.add(file + " is not in UTF-8, so non-ASCII characters are lost; save it in UTF-8");
         }
         String text = SmallFile.lenientText(bytes);
         Set<String> repeated = new TreeSet<>();
@@ -137,7 +137,7 @@ public record ControlFile(
         if (asksOnlyItsAddress(all)) {
             notices.add(
                     file
-                            + " has a status= that asks the address of the package, so it also passes on a standby and blocks the package; ask 127.0.0.1 instead");
+                            + " has a status= that queries the package's virtual IP address, so it also passes on a standby and blocks the package; query 127.0.0.1 instead");
         }
         repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
                 + all.get(name) + " applies; keep one line"));
@@ -161,7 +161,7 @@ public record ControlFile(
         }
         if (REQUIRED.stream().anyMatch(all::containsKey)) {
             String both = file + " contains " + first.get()
-                    + "= beside start=, stop= or status=; keep either the resources or the commands";
+                    + "= as well as start=, stop= or status=; keep either the resources or the commands";
             if (!all.keySet().containsAll(REQUIRED)) {
                 throw new IOException(both);
             }
@@ -203,8 +203,7 @@ public record ControlFile(
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     file
-                            + " cannot be read: after a backslash, u begins a character in hexadecimal digits; write the backslash"
-                            + " twice to mean itself",
+                            + " cannot be read: a backslash followed by u starts a Unicode escape; write a literal backslash twice",
                     e);
         }
         return all;
@@ -224,8 +223,7 @@ public record ControlFile(
             } else if (isQuoted(line)) {
                 doubts.put(
                         word,
-                        file + " contains " + word + "= with quotes around the whole line, which a shell takes for"
-                                + " the name of one program; remove them, unless that is intended");
+                        file + " contains " + word + "= with quotes around the whole line, which a shell treats as the name of one program; remove them, unless that is intended");
             }
         }
         return doubts;

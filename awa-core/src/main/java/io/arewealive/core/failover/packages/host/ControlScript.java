@@ -61,7 +61,7 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
             return ControlFile.read(file);
         } catch (AccessDeniedException e) {
             throw new IOException(
-                    file + " may not be read by user " + Ownership.processUser() + "; change its owner or its mode", e);
+                    file + " is not readable by user " + Ownership.processUser() + "; change its owner or its mode", e);
         }
     }
 

@@ -46,7 +46,7 @@ final class PlacedAddress {
     /** The metric of a route that yields to those of the host. */
     private static final String LAST_RESORT = "4096";
 
-    private static final String UNCHECKED = "it goes unnoticed if another host uses";
+    private static final String UNCHECKED = "AWA cannot detect whether another host uses";
     private static final OptionalLong NOT_INSTALLED = OptionalLong.of(127);
     private static final String NOTIFY = "ndisc_notify";
     private static final long POLL_MILLIS = 50;
@@ -80,7 +80,7 @@ final class PlacedAddress {
         this.nanos = nanos;
         this.device = findDevice(address)
                 .orElseThrow(() -> new IOException("no network interface of this node has an address in the network of "
-                        + address + "; name the interface with netdev"));
+                        + address + "; specify the interface with netdev"));
         this.network = findNetwork();
         IpPrefix prefix = address.prefix();
         this.placed = network.isPresent()
@@ -119,7 +119,7 @@ final class PlacedAddress {
         while (NetworkInterface.getByInetAddress(address.prefix().address()) != null) {
             if (nanos.getAsLong() - until > 0) {
                 throw new IOException(
-                        "this node has its address " + ip() + " already, and AWA did not assign it; remove it"
+                        "this node already has the package's address " + ip() + ", and AWA did not assign it; remove it"
                                 + " from the host, or choose another address");
             }
             Thread.sleep(POLL_MILLIS);
@@ -210,7 +210,7 @@ final class PlacedAddress {
             faults.put(
                     NOTIFY,
                     "clients may need a minute to follow " + ip()
-                            + ", because the server may not make the kernel announce it; set: sysctl net.ipv6.conf.all.ndisc_notify=1");
+                            + ", because the server lacks permission to make the kernel announce it; set: sysctl net.ipv6.conf.all.ndisc_notify=1");
         }
     }
 

@@ -336,9 +336,9 @@ public final class StopSupervisor implements AutoCloseable {
         try {
             return answer.get(most.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("the shell that stops packages does not answer", e);
+            throw new IOException("the stop supervisor does not respond", e);
         } catch (ExecutionException e) {
-            throw new IOException("the shell that stops packages has ended", e);
+            throw new IOException("the stop supervisor has exited", e);
         }
     }
 

@@ -92,7 +92,7 @@ public final class Watchdog implements AutoCloseable {
                         && StopSupervisor.uptime()
                                 < Long.parseLong(stored.group(1)) + resetTime().toMillis() / 10) {
                     throw new IOException(
-                            "it is about to reset this host, because the former server has not stopped its packages");
+                            "it is about to reset this host, because the previous server process has not stopped its packages");
                 }
                 Files.delete(file);
             }
@@ -121,7 +121,7 @@ public final class Watchdog implements AutoCloseable {
         long sinceNanos = threads.nowNanos();
         while (feeder.getInputStream().available() == 0) {
             if (!feeder.isAlive() || threads.nowNanos() - sinceNanos > SHELL_TIMEOUT.toNanos()) {
-                throw new IOException(describe("it cannot be opened; end the program that uses it"));
+                throw new IOException(describe("it cannot be opened; stop the program that uses it"));
             }
             wait(POLL_MILLIS);
         }

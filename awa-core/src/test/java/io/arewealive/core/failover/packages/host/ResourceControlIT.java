@@ -272,13 +272,13 @@ class ResourceControlIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            resource_1 = Filesystem                       | Filesystem is no agent
+            resource_1 = Filesystem                       | Filesystem is not an agent
             resource_1 = ocf:a:b x=1 x=2                  | the parameter x twice
-            resource_1 = ocf:a:b x=two words              | the text after x is no parameter
-            resource_1 = ocf:a:b x="open                  | the text after ocf:a:b is no parameter
+            resource_1 = ocf:a:b x=two words              | the text after x is not a parameter
+            resource_1 = ocf:a:b x="open                  | the text after ocf:a:b is not a parameter
             resource_1 = systemd:a op_stop_timeout=0      | must be a number of seconds
-            resource_1 = systemd:a x=1                    | has no parameters
-            resource_1 =                                  | names no agent
+            resource_1 = systemd:a x=1                    | accepts only the parameters
+            resource_1 =                                  | no agent is specified
             resource_1 = systemd:a~Resource_1 = systemd:b | resource_1= more than once
             resource1 = systemd:a~resource_2 = systemd:b  | contains resource1=; number the lines
             resource_1 = systemd:a~fence = True           | this one fences nothing

@@ -116,7 +116,7 @@ class WatchdogIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"missing, it is missing", "pid, it is no watchdog", "/dev/null, it is no watchdog"})
+    @CsvSource({"missing, it is missing", "pid, it is not a watchdog", "/dev/null, it is not a watchdog"})
     void refusesWhatWouldResetNothing(String file, String cause) throws Exception {
         String refusal = watchdog(file).refusal().orElseThrow();
 
