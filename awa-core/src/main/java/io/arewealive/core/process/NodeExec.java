@@ -84,7 +84,7 @@ public final class NodeExec implements Exec {
                 .orElseThrow(() -> new IllegalArgumentException("this node has no command \"" + id + "\"; "
                         + (commands().isEmpty()
                                 ? "set awa.exec.commands." + id + ".argv in its configuration and restart it"
-                                : "there are "
+                                : "available commands: "
                                         + String.join(
                                                 ", ",
                                                 commands().stream()

@@ -81,7 +81,7 @@ final class OrphanReaper implements AutoCloseable {
             if (!hasWarned) {
                 hasWarned = true;
                 LOG.warn(
-                        "node={} no shell watches this process ({}): if it is killed, the programs that it has started keep running",
+                        "node={} no helper shell watches this process ({}): if this process is killed, its child processes keep running",
                         node,
                         e.getMessage());
             }

@@ -77,7 +77,7 @@ public final class WebhookAccess {
         if (user.isPresent() != password.isPresent()) {
             ignored.accept(user.isPresent() ? "user" : "password", "user and password must be set together");
         } else if (user.isPresent() && authorization.isPresent()) {
-            ignored.accept("user", "the url already contains a login");
+            ignored.accept("user", "the url already contains credentials");
         } else if (user.isPresent()) {
             logIn(user.get(), password.orElseThrow());
         }
@@ -124,7 +124,7 @@ public final class WebhookAccess {
                     Proxy.Type.HTTP,
                     InetSocketAddress.createUnresolved(address.group(1), Integer.parseInt(address.group(2)))));
         } else {
-            ignored.accept("proxy", "it must be HOST:PORT or http://HOST:PORT, without a login");
+            ignored.accept("proxy", "it must be HOST:PORT or http://HOST:PORT, without credentials");
         }
     }
 

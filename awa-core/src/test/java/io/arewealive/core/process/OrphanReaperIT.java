@@ -95,7 +95,7 @@ class OrphanReaperIT {
 
     @Test
     void logsMissingShellOnce() throws Exception {
-        try (var lines = new LogLines("node=bare no shell watches this process")) {
+        try (var lines = new LogLines("node=bare no helper shell watches this process")) {
             var reaper = new OrphanReaper("bare", new ShellFinder("/nowhere"));
             for (String id : IntStream.range(0, 5).mapToObj(Integer::toString).toList()) {
                 reaper.register(id);

@@ -137,7 +137,7 @@ public record ActionsSnapshot(
 
     private String misplaced(ActionOrder order) {
         String prefix = "awa." + order.level().word() + "." + order.name();
-        return "its command acts on the local host, and no node that is online and has it is known to be on the host "
+        return "its command acts on the local host, and no online node with that command is known to be on the host "
                 + hostOf(order.key()).orElse("of the service") + "; start that node, or correct " + prefix + ".host or "
                 + prefix + ".commands";
     }

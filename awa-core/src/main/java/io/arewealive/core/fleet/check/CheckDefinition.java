@@ -145,7 +145,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
                 throw new JsonException("the text is empty");
             }
             if (parser.next() != JsonParser.Event.START_OBJECT) {
-                throw new JsonException("it begins with something else");
+                throw new JsonException("the text does not begin with an opening brace");
             }
             Deque<Set<String>> names = new ArrayDeque<>(List.of(new HashSet<>()));
             while (parser.hasNext()) { // to the end of the text, which the reader ignores
@@ -196,7 +196,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
                 said.put(field, number.toString());
             } else {
                 throw new IllegalArgumentException(
-                        "check " + name + ": " + field + " must be a text or a number, not " + its.getValueType());
+                        "check " + name + ": " + field + " must be a string or a number, not " + its.getValueType());
             }
         });
         return new CheckDefinition(name, said);

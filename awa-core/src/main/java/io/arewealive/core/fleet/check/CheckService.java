@@ -230,7 +230,7 @@ public final class CheckService implements AutoCloseable {
     public CheckRun follow(String id, int known, Duration wait) throws InterruptedException {
         CheckRunState run = find(id).orElseThrow(
                         () -> new IllegalArgumentException("this node has not started checks with the id " + id
-                                + ", or no longer keeps them; it keeps the last " + MAX_RUNS));
+                                + ", or has discarded their results; the number of runs it keeps is " + MAX_RUNS));
         return run.await(known, wait.compareTo(MAX_FOLLOW_TIME) < 0 ? wait : MAX_FOLLOW_TIME, context.nanos());
     }
 

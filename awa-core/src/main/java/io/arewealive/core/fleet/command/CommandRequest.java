@@ -88,7 +88,7 @@ record CommandRequest(JsonObject whole, JsonObject command) {
         if (value == null || value == JsonValue.NULL) {
             return Optional.empty();
         }
-        throw CommandException.notUnderstood("\"" + name + "\" must be a text, not " + value.getValueType());
+        throw CommandException.notUnderstood("\"" + name + "\" must be a string, not " + value.getValueType());
     }
 
     private static int retries(String text) {

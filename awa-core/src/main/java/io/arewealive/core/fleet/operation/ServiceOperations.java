@@ -87,7 +87,7 @@ public record ServiceOperations(OperationContext context) {
                 names(selected.stream().filter(ActionSequences::isMaster).toList());
         if (masters.size() > 1) {
             throw new RejectedException(
-                    String.join(", ", masters) + " are masters; name the slave that is to replace one of them");
+                    String.join(", ", masters) + " are masters; specify the slave that should replace one of them");
         }
         ServiceStatus slave = sequences
                 .successorAmong(selected.stream().filter(service -> !ActionSequences.isMaster(service)))
@@ -229,7 +229,7 @@ public record ServiceOperations(OperationContext context) {
             }
             if (writes.isEmpty()) {
                 throw new RejectedException("no service " + name
-                        + " is in the store; to remove one from the settings of a node, edit these");
+                        + " is in the store; if the service is defined in the settings of a node, remove it there");
             }
             return new Change(writes, events);
         });

@@ -93,7 +93,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
                 String[] numbers = run.out().strip().split(" ", 2);
                 if (!run.isDone() || numbers.length != 2) {
                     throw new IOException(
-                            "stat reported no numbers of inodes: " + run.err().strip());
+                            "stat reported no inode counts: " + run.err().strip());
                 }
                 long total = Long.parseLong(numbers[1]);
                 return total == 0 // file systems that allocate inodes on demand
@@ -164,6 +164,6 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw new IllegalArgumentException("\"" + minimum + "\" must be a share such as 10%, or a size such as 5GiB");
+        throw new IllegalArgumentException("\"" + minimum + "\" must be a percentage such as 10%, or a size such as 5GiB");
     }
 }

@@ -95,7 +95,7 @@ final class FileProbe implements HostProbe, ProbeContext.ContextAware {
 
     private Finding read(Path root, Path real, byte[] wanted, long most) throws IOException {
         if (Files.isDirectory(real, LinkOption.NOFOLLOW_LINKS)) {
-            return unknown(path + " is a directory, which cannot be searched for a text");
+            return unknown(path + " is a directory, which cannot be searched for text");
         }
         try (NoFollowFile file = NoFollowFile.open(root, real)) {
             if (file.attributes().size() > most) {
@@ -106,7 +106,7 @@ final class FileProbe implements HostProbe, ProbeContext.ContextAware {
                     ? Finding.RUNNING
                     : wrong(path + " has no \"" + new String(wanted, UTF_8) + "\"");
         } catch (NoFollowFile.NotRegularException e) {
-            return unknown(path + " is not a regular file, so it cannot be searched for a text");
+            return unknown(path + " is not a regular file, so it cannot be searched for text");
         } catch (AccessDeniedException e) {
             return unknown(path + " cannot be read by the user of the node");
         } catch (NoSuchFileException e) {

@@ -195,7 +195,7 @@ final class HttpProbe implements ObservingProbe {
             if (expected.isPresent() && !contains(connection, expected.get())) {
                 return Observation.of(
                         StateCode.WRONG_ANSWER,
-                        "its answer has no \"" + expected.get() + "\"",
+                        "the response does not contain \"" + expected.get() + "\"",
                         Presence.ANSWERING,
                         Evidence.RESTART);
             }
@@ -230,7 +230,7 @@ final class HttpProbe implements ObservingProbe {
                     return true;
                 }
                 if (Thread.currentThread().isInterrupted()) { // the timeout of the probe
-                    throw new SocketTimeoutException("the response does not end, and has no \"" + text + "\" yet");
+                    throw new SocketTimeoutException("the response is still incomplete, and does not contain \"" + text + "\" yet");
                 }
             }
             return false;

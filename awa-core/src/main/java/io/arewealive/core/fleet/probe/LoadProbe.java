@@ -72,7 +72,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
                 return load <= max
                         ? Optional.empty()
                         : Optional.of(String.format(
-                                java.util.Locale.ROOT, "the load is %.1f for each core, more than %s", load, max));
+                                java.util.Locale.ROOT, "the load is %.1f per core, more than %s", load, max));
             });
         }
     }
@@ -124,7 +124,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
                 return Math.abs(off) <= max.toMillis()
                         ? Optional.empty()
                         : Optional.of("the clock is " + Math.round(Math.abs(off)) + " ms "
-                                + (off > 0 ? "behind" : "ahead of") + " those of the other nodes, more than "
+                                + (off > 0 ? "behind" : "ahead of") + " the other nodes' clocks, more than "
                                 + Units.format(max));
             });
         }

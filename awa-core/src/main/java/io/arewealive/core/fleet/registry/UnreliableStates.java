@@ -84,7 +84,7 @@ final class UnreliableStates {
                         Severity.WARNING,
                         subject(key),
                         "it has stopped unexpectedly",
-                        "start it, or request its stop; if a schedule stops it, name it in awa.heartbeat.may-stop"))
+                        "start it, or stop it through AWA to mark the stop as intended; if it stops on a schedule, list it in awa.heartbeat.may-stop"))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ public record NodeNames(List<String> patterns) {
         List<String> patterns = List.of(text.strip().split("\\s*,\\s*", -1));
         if (!patterns.stream().allMatch(each -> each.matches("[^\\s*]+\\*?"))) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" must be names of nodes with commas between them, such as web-1,db-*");
+                    "\"" + text + "\" must be a comma-separated list of node names, such as web-1,db-*");
         }
         return new NodeNames(patterns);
     }

@@ -48,7 +48,7 @@ record VoterPreference(NodeId node, boolean wanted) {
     private static String additionReason(LogMember member, NodeSnapshot snapshot, Wording wording) {
         LogStatus log = snapshot.log().status();
         if (member.votes() != Votes.ADDED) {
-            return "another operator has changed this since";
+            return "another operator has changed the node's voting preference in the meantime";
         }
         if (member.state() != NodeState.ONLINE) {
             return member.state().describe(member.name())
@@ -58,7 +58,7 @@ record VoterPreference(NodeId node, boolean wanted) {
         if (behind > snapshot.log().promoteWithin()) {
             return member.name() + " has not caught up"
                     + (member.lag().isPresent() ? ": it is " + behind + " entries behind" : "")
-                    + "; it becomes a voter when it has";
+                    + "; it becomes a voter when it has caught up";
         }
         List<LogMember> voters =
                 log.members().stream().filter(LogMember::isVoter).toList();
@@ -78,7 +78,7 @@ record VoterPreference(NodeId node, boolean wanted) {
 
     private static String removalReason(LogMember member, LogStatus log, Wording wording) {
         if (member.votes() != Votes.REMOVED) {
-            return "another operator has changed this since";
+            return "another operator has changed the node's voting preference in the meantime";
         }
         boolean hasReplacement = log.members().stream()
                 .anyMatch(other -> !other.id().equals(member.id())

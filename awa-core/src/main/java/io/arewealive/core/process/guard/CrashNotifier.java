@@ -139,7 +139,7 @@ public final class CrashNotifier implements AutoCloseable {
                 if (isClosed()) {
                     write(pipe, "bye\n");
                 } else {
-                    warnOnce("it ended with exit code " + process.exitValue());
+                    warnOnce("it exited with code " + process.exitValue());
                 }
             }
             process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -165,7 +165,7 @@ public final class CrashNotifier implements AutoCloseable {
         if (!hasWarned && !isClosed()) {
             hasWarned = true;
             LOG.warn(
-                    "node={} no shell watches this process ({}): if it is killed, other nodes take over only after its leases have expired",
+                    "node={} no helper shell watches this process ({}): if this process is killed, other nodes take over only after its leases have expired",
                     name,
                     why);
         }

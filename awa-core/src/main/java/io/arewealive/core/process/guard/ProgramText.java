@@ -108,7 +108,7 @@ public final class ProgramText {
     }
 
     private static IOException refusal(String what) {
-        return new IOException(what + " has characters that the locale of this process lacks (" + LOCALE
+        return new IOException(what + " contains characters that the locale of this process cannot encode (" + LOCALE
                 + "); start it with an installed UTF-8 locale, such as LC_ALL=C.UTF-8");
     }
 

@@ -147,7 +147,7 @@ class WebhookAccessIT {
         "webhook, https://127.0.0.1, user=awa, must be set together",
         "webhook, https://127.0.0.1, trust=missing.pem, cannot be read",
         "webhook, http://127.0.0.1, trust=missing.pem, https://",
-        "webhook, http://127.0.0.1, proxy=http://a:b@127.0.0.1:3128, without a login",
+        "webhook, http://127.0.0.1, proxy=http://a:b@127.0.0.1:3128, without credentials",
         "webhook, http://127.0.0.1, routing-key=abcdef, not pagerduty",
         "webhook, http://127.0.0.1, starttls=true, does not use it",
         "heartbeat, http://127.0.0.1, severity=critical, does not use it",

@@ -120,7 +120,7 @@ class CrashNotifierIT {
     @Test
     void logsMissingShellOnce() {
         try (var threads = new Threads("without-shell", System::nanoTime);
-                var lines = new LogLines("node=without-shell no shell watches this process")) {
+                var lines = new LogLines("node=without-shell no helper shell watches this process")) {
             threads.start();
             var guard = new CrashNotifier(threads, new ShellFinder("/nowhere"), Duration.ofMillis(1));
             guard.setRecipients(List.of(endpoint()));
