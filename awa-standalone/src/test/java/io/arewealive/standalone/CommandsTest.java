@@ -376,6 +376,29 @@ class CommandsTest {
     }
 
     @Test
+    void saysWhatMaintenanceHasChanged() {
+        when(awa.servers.nodes.find("db-2")).thenReturn(Optional.of(ROW));
+        when(awa.servers.maintenance.begin(any(), any(), any(), any(), any()))
+                .thenReturn(new Outcome.Done(ID, 19, false, 2));
+        when(awa.servers.maintenance.end(any(), any(), any()))
+                .thenReturn(new Outcome.Done(ID, 20, false, 1))
+                .thenReturn(new Outcome.Done(ID, 20, true, 2));
+
+        String node = awa.run("maintenance", "on", "db-2").out();
+        assertTrue(node.matches("node db-2 is in maintenance until [-0-9]+T[:0-9]+Z\n"), node);
+        String cluster = awa.run("maintenance", "on", "--all").out();
+        assertTrue(cluster.startsWith("the cluster is in maintenance until "), cluster);
+        String json = awa.run("maintenance", "on", "db-2", "--json").out();
+        assertTrue(json.contains("done, version 19"), json);
+        assertEquals(
+                "maintenance is turned off for node db-2; no other node has this change on disk yet\n",
+                awa.run("maintenance", "off", "db-2").out());
+        assertEquals(
+                "already done, version 20\n",
+                awa.run("maintenance", "off", "db-2").out());
+    }
+
+    @Test
     void passesScopeAndDurationOfMaintenance() {
         when(awa.servers.nodes.find("db-2")).thenReturn(Optional.of(ROW));
         when(awa.servers.maintenance.begin(any(), any(), any(), any(), any()))

@@ -12,7 +12,10 @@ import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.cli.Times;
 import io.arewealive.standalone.client.WriteCommand;
+import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -59,6 +62,9 @@ public final class MaintenanceGroup extends Group {
                 description = "For a package: keep the package and its addresses up while its server restarts.")
         private boolean keepsRunning;
 
+        /** When the window expires, by the clock of this machine. */
+        private Instant expiry = Instant.EPOCH;
+
         OnCommand(Shell shell) {
             super(shell);
         }
@@ -72,6 +78,7 @@ public final class MaintenanceGroup extends Group {
 
         @Override
         protected Outcome edit(Server server, CommandId id, Duration timeout) {
+            expiry = Instant.now().plus(time).truncatedTo(ChronoUnit.SECONDS);
             if (keepsRunning) {
                 MaintenanceTarget target = findResource(server)
                         .filter(it -> it.longName().startsWith("package."))
@@ -82,6 +89,11 @@ public final class MaintenanceGroup extends Group {
             return findResource(server)
                     .map(it -> server.maintenance().beginFor(id, it.longName(), time, reason, timeout))
                     .orElseGet(() -> server.maintenance().begin(id, target(server), time, reason, timeout));
+        }
+
+        @Override
+        String result(String subject) {
+            return subject + " is in maintenance until " + expiry;
         }
     }
 
@@ -97,6 +109,12 @@ public final class MaintenanceGroup extends Group {
             return findResource(server)
                     .map(it -> server.maintenance().endFor(id, it.longName(), timeout))
                     .orElseGet(() -> server.maintenance().end(id, target(server), timeout));
+        }
+
+        /** Does not claim that the subject has left maintenance: a node and the cluster have independent windows. */
+        @Override
+        String result(String subject) {
+            return "maintenance is turned off for " + subject;
         }
     }
 
@@ -116,6 +134,9 @@ public final class MaintenanceGroup extends Group {
                         + " turn maintenance off for each individual node.")
         private boolean all;
 
+        /** The target as the output names it; set when the target is looked up. */
+        private String subject = "the cluster";
+
         TargetCommand(Shell shell) {
             super(shell);
         }
@@ -123,8 +144,20 @@ public final class MaintenanceGroup extends Group {
         @Override
         protected void check() {
             if (all && node != null) {
-                throw usageError("a name and --all exclude each other");
+                throw usageError("a name and --all cannot be used together");
             }
+        }
+
+        /** Returns the sentence that reports the change. */
+        abstract String result(String subject);
+
+        @Override
+        protected void done(Server server, Outcome.Done done) {
+            if (done.already()) { // an earlier attempt made the change, at an unknown time
+                super.done(server, done);
+                return;
+            }
+            shell().print(result(subject) + (done.copies() == 1 ? "; no other node has this change on disk yet" : ""));
         }
 
         /**
@@ -145,10 +178,12 @@ public final class MaintenanceGroup extends Group {
                 throw new CommandFailed(
                         Exit.FAILED,
                         "\"" + said + "\" is ambiguous; specify " + others
-                                + same.map(each -> ", or for the node " + each.id())
+                                + same.map(each -> ", or select the node by its id " + each.id())
                                         .orElse(""));
             }
-            return found.stream().findFirst();
+            Optional<MaintenanceTarget> resource = found.stream().findFirst();
+            resource.ifPresent(it -> subject = it.kind() + " " + it.name());
+            return resource;
         }
 
         Optional<NodeId> target(Server server) {
@@ -156,8 +191,11 @@ public final class MaintenanceGroup extends Group {
                 return Optional.empty();
             }
             if (node == null) {
-                return Optional.of(server.status().viewerId());
+                ClusterStatus status = server.status();
+                subject = "node " + status.viewer();
+                return Optional.of(status.viewerId());
             }
+            subject = "node " + node;
             return Optional.of(server.nodes()
                     .find(node)
                     .map(Node::id)

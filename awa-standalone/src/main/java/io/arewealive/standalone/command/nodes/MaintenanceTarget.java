@@ -26,6 +26,11 @@ record MaintenanceTarget(String longName, String name) {
         return all;
     }
 
+    /** Returns {@code package}, {@code service} or {@code instance}. */
+    String kind() {
+        return longName.substring(0, longName.indexOf('.'));
+    }
+
     private static MaintenanceTarget of(Level level, String name) {
         return new MaintenanceTarget(level.singular() + "." + name, name);
     }
