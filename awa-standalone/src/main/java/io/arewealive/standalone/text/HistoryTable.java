@@ -86,7 +86,7 @@ public final class HistoryTable {
     private static String where(PlacementPeriod stay) {
         return switch (stay.place()) {
             case SOMEWHERE -> stay.node();
-            case NOWHERE -> "(none)";
+            case NOWHERE -> "(down)";
             case STOPPED -> "(stopped)";
         };
     }

@@ -287,7 +287,7 @@ class PackageKillIT {
         assertEquals(steps, events.subList(before, events.size()));
         String history = server.awa("history", "web").out();
         assertTrue(
-                Pattern.compile("(?s)web +" + node + " .*web +\\(none\\) .*" + node + ".*web +" + next
+                Pattern.compile("(?s)web +" + node + " .*web +\\(down\\) .*" + node + ".*web +" + next
                                 + " .*web +\\(stopped\\) .* now ")
                         .matcher(history)
                         .find(),
