@@ -62,7 +62,7 @@ rules:
   - pattern: 'io.arewealive<type=Cluster, cluster=([^,]+), node=([^,>]+)><>NodesWithoutBean:'
     name: awa_nodes_without_bean
     type: GAUGE
-    help: Number of nodes without metrics of their own, because there are too many (awa.jmx.node-beans).
+    help: Number of nodes that have no per-node metrics because the cluster exceeds awa.jmx.node-beans.
     labels:
       cluster: "$1"
       viewer: "$2"
@@ -76,7 +76,7 @@ rules:
   - pattern: 'io.arewealive<type=Cluster, cluster=([^,]+), node=([^,>]+)><>Synced:'
     name: awa_synced
     type: GAUGE
-    help: 1 if the viewer has caught up and follows a leader.
+    help: 1 if the reporting node has caught up and follows a leader.
     labels:
       cluster: "$1"
       viewer: "$2"
@@ -142,7 +142,7 @@ rules:
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>Status: online'
     name: awa_node_online
     type: GAUGE
-    help: 1 if the node is online, as observed by the viewer.
+    help: 1 if the node is online, as observed by the reporting node.
     value: 1
     labels:
       cluster: "$1"
@@ -151,7 +151,7 @@ rules:
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>Status: (?:suspect|offline|left|unknown)'
     name: awa_node_online
     type: GAUGE
-    help: 1 if the node is online, as observed by the viewer.
+    help: 1 if the node is online, as observed by the reporting node.
     value: 0
     labels:
       cluster: "$1"
@@ -160,7 +160,7 @@ rules:
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>Lag:'
     name: awa_node_lag
     type: GAUGE
-    help: Number of changes by which the node is behind the newest known version; -1 if not known.
+    help: Number of changes that the node lags behind the newest known version; -1 if unknown.
     labels:
       cluster: "$1"
       viewer: "$2"
@@ -168,7 +168,7 @@ rules:
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>LatencyMillis:'
     name: awa_node_latency_seconds
     type: GAUGE
-    help: Round-trip time from the viewer to the node.
+    help: Round-trip time from the reporting node to the node.
     valueFactor: 0.001
     labels:
       cluster: "$1"
@@ -177,7 +177,7 @@ rules:
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>ClockOffsetMillis:'
     name: awa_node_clock_offset_seconds
     type: GAUGE
-    help: Clock of the node minus that of the viewer.
+    help: Clock offset, calculated as the node's clock minus the reporting node's clock.
     valueFactor: 0.001
     labels:
       cluster: "$1"
@@ -186,7 +186,7 @@ rules:
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>UptimeSeconds:'
     name: awa_node_uptime_seconds
     type: GAUGE
-    help: How long the node's process has been running; -1 if not known.
+    help: How long the node's process has been running; -1 if unknown.
     labels:
       cluster: "$1"
       viewer: "$2"
@@ -229,14 +229,14 @@ rules:
   - pattern: 'io.arewealive<type=Log, cluster=([^,]+), node=([^,>]+)><>Commit:'
     name: awa_log_commit
     type: GAUGE
-    help: Highest index on the disks of a majority.
+    help: Highest log index that a majority of the voters has stored on disk.
     labels:
       cluster: "$1"
       viewer: "$2"
   - pattern: 'io.arewealive<type=Log, cluster=([^,]+), node=([^,>]+)><>Applied:'
     name: awa_log_applied
     type: GAUGE
-    help: Highest index applied by the viewer.
+    help: Highest log index applied by the reporting node.
     labels:
       cluster: "$1"
       viewer: "$2"
@@ -257,7 +257,7 @@ rules:
   - pattern: 'io.arewealive<type=Events, cluster=([^,]+), node=([^,>]+)><>LastCluster:'
     name: awa_events_cluster
     type: GAUGE
-    help: Number of the newest event of the cluster.
+    help: Sequence number of the newest cluster event.
     labels:
       cluster: "$1"
       viewer: "$2"

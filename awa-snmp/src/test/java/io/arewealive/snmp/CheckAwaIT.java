@@ -72,8 +72,8 @@ class CheckAwaIT {
                 "--node web-1                  | 0 | AWA OK - demo: web-1 is online (seen by web-1)",
                 "--node web-2                  | 2 | AWA CRITICAL - demo: web-2 is offline: process ended (seen by web-1)",
                 "--node web-3                  | 1 | AWA WARNING - demo: web-3 is unknown (seen by web-1)",
-                "--node web-9                  | 3 | AWA UNKNOWN - web-9 is not in the table of demo; awa node list shows the names",
-                "--package db                  | 1 | AWA WARNING - demo: db is not well on web-2: only a part of it runs (seen by web-1)",
+                "--node web-9                  | 3 | AWA UNKNOWN - web-9 is not in the node table of demo; awa node list shows the names",
+                "--package db                  | 1 | AWA WARNING - demo: db is unhealthy on web-2: only a part of it runs (seen by web-1)",
                 "--service shop                | 2 | AWA CRITICAL - demo: shop on 10.0.0.47: communication failure: Connection refused (seen by web-1)",
                 "--service web                 | 3 | AWA UNKNOWN - no node of demo monitors a service web; awa services status lists the names",
                 "--package web                 | 3 | AWA UNKNOWN - there is no package web in demo; awa package status shows the names",
@@ -109,12 +109,12 @@ class CheckAwaIT {
                 "-p 0                            | -p 0: must be a whole number from 1 to 65535",
                 "-p 65536                        | -p 65536: must be a whole number from 1 to 65535",
                 "-p 99999999999999999999         | -p 99999999999999999999: must be a whole number from 1 to 65535",
-                "-H ,                            | -H ,: names no server; a list of HOST[:PORT] with commas between them is wanted",
+                "-H ,                            | -H ,: names no server; specify a comma-separated list of HOST[:PORT]",
                 "-H db-1,db-2:99999              | the port of -H db-2:99999: must be a whole number from 1 to 65535",
                 "-H db-1:                        | the port of -H db-1:: must be a whole number from 1 to 65535",
                 "-H [::1]:0                      | the port of -H [::1]:0: must be a whole number from 1 to 65535",
                 "--quorum bad                    | --quorum bad: must be ok, warning or critical",
-                "--conf /nonexistent/awa-snmp    | --conf /nonexistent/awa-snmp: there is no snmp.conf that can be read",
+                "--conf /nonexistent/awa-snmp    | --conf /nonexistent/awa-snmp: snmp.conf is missing or not readable",
                 "--warn                          | unknown option --warn; try check_awa --help",
                 "--node a --package b            | --job, --node, --package and --service are a check each; give one of them",
                 "-w                              | -w needs a value; try check_awa --help"
@@ -134,7 +134,7 @@ class CheckAwaIT {
                 "STARTING | 0 | OK - demo: db is being started on web-2",
                 "RUNNING  | 0 | OK - demo: db runs on web-2",
                 "HALTING  | 0 | OK - demo: db is being stopped on web-2",
-                "HALTED   | 0 | OK - demo: db is stopped, as it should be",
+                "HALTED   | 0 | OK - demo: db is stopped, as requested",
                 "FAILING  | 1 | WARNING - demo: db failed on web-2: no licence",
                 "FAILED   | 1 | WARNING - demo: db failed on web-2: no licence",
                 "BLOCKED  | 2 | CRITICAL - demo: db cannot be stopped on web-2: no licence"
@@ -252,7 +252,7 @@ class CheckAwaIT {
         assertEquals(0, check.exitCode(), check.out());
         check = check("127.0.0.1:" + UdpPorts.free() + ",127.0.0.1:" + UdpPorts.free(), "-t 1");
         assertEquals(3, check.exitCode(), check.out());
-        assertTrue(check.out().startsWith("AWA UNKNOWN - no server can be asked: 127.0.0.1:"), check.out());
+        assertTrue(check.out().startsWith("AWA UNKNOWN - cannot query any server: 127.0.0.1:"), check.out());
         check = Tool.run(words(PLUGIN + " -H 127.0.0.1:" + port
                 + " -t 30 -u monitor -a SHA-256 -A wrong-secret -x AES -X priv-secret"));
         assertEquals(3, check.exitCode(), check.out());
@@ -572,7 +572,7 @@ class CheckAwaIT {
         Tool check = check("127.0.0.1:" + port, "--cluster shop");
 
         assertEquals(
-                "AWA UNKNOWN - no server can be asked: 127.0.0.1:" + port
+                "AWA UNKNOWN - cannot query any server: 127.0.0.1:" + port
                         + ": belongs to the cluster demo, not to shop\n",
                 check.out());
         assertEquals(3, check.exitCode());

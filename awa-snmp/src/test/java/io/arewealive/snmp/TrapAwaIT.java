@@ -100,7 +100,7 @@ class TrapAwaIT {
     void reportsMissingCommandFile() throws Exception {
         String missing = directory.resolve("gone").toString();
 
-        assertTrue(handle("host\n", missing).contains("trap_awa: " + missing + " is no named pipe"));
+        assertTrue(handle("host\n", missing).contains("trap_awa: " + missing + " is not a named pipe"));
     }
 
     @Test
