@@ -84,7 +84,7 @@ final class DemoCommand implements Callable<Integer> {
         String first = names.get(0);
         shell.say("Starting three servers on this machine: " + String.join(", ", names) + " ...");
         cluster.start(first, "--first");
-        cluster.await(first, "the start of " + first, START_TIMEOUT, status -> isOnline(status, first));
+        cluster.await(first, "the startup of " + first, START_TIMEOUT, status -> isOnline(status, first));
         // The first server is no candidate, so that its status page survives the kill.
         for (String name : names.subList(1, names.size())) {
             cluster.start(
@@ -137,7 +137,7 @@ final class DemoCommand implements Callable<Integer> {
         shell.say("  kill -9 " + cluster.pid(holder) + "      (the process of " + holder + ")");
         shell.say("  jconsole " + cluster.pid(first) + "     (MBeans, io.arewealive, Health)");
         shell.say("  " + cluster.snmpwalk());
-        shell.say("Ctrl-C ends the demo and removes all its files.");
+        shell.say("Ctrl-C stops the demo and removes all its files.");
         while (true) {
             Thread.sleep(FOLLOW_MILLIS);
             Optional<Report> last = cluster.task().last();

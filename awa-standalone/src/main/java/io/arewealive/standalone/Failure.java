@@ -62,7 +62,7 @@ record Failure(int exitCode, String message, boolean isDefect) {
         return new Failure(
                 Exit.NOT_ALLOWED,
                 "user " + System.getProperty("user.name", "") + " has only read access to this server; run " + command
-                        + " as root or as the user of the server");
+                        + " as root or as the server's user");
     }
 
     private static String text(Throwable failure) {

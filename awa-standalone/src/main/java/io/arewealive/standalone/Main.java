@@ -236,8 +236,8 @@ public final class Main implements Callable<Integer> {
         if (failure.isEmpty()) {
             return code;
         }
-        shell.say("awa: the output could not be written completely (" + failure.get() + "); the effects of the command"
-                + " remain");
+        shell.say("awa: the output could not be written completely (" + failure.get() + "); any changes that the"
+                + " command made are still in effect");
         return code == Exit.DONE ? failed(parsed, Exit.FAILED) : code;
     }
 

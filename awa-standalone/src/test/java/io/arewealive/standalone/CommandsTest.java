@@ -167,7 +167,7 @@ class CommandsTest {
 
         assertEquals(64, several.code());
         assertEquals("""
-                awa: 2 servers run on this machine; select one by its directory:
+                awa: 2 servers are running on this machine; select one by its data directory:
                   --data /srv/one
                   --data /srv/other
                 """, several.err());
@@ -460,9 +460,9 @@ class CommandsTest {
 
         String messages = awa.run(line.split(" ")).err();
 
-        assertTrue(messages.contains("awa: db-1 is gone; continues after "), messages);
-        assertTrue(messages.contains("awa: the server responds again"), messages);
-        assertTrue(messages.contains(" 7 when it responds again"), messages);
+        assertTrue(messages.contains("awa: db-1 is gone; will resume after "), messages);
+        assertTrue(messages.contains("awa: the server is responding again"), messages);
+        assertTrue(messages.contains(" 7 when the server responds again"), messages);
         assertTrue(messages.contains("end of the test"), messages);
     }
 

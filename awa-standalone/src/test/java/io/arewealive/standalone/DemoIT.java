@@ -104,7 +104,7 @@ class DemoIT {
             Result result = demo.awaitEnd();
 
             assertEquals(1, result.code());
-            assertTrue(result.err().contains("db-1 ended while waiting for"), result.err());
+            assertTrue(result.err().contains("db-1 exited while the demo was waiting for"), result.err());
             assertTrue(result.err().contains("no room on this disk"), result.err());
             assertNothingLeft(List.of());
         }

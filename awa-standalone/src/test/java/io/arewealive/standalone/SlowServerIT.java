@@ -76,7 +76,7 @@ class SlowServerIT {
 
         assertTrue(System.nanoTime() - begin < Duration.ofSeconds(8).toNanos(), run::toString);
         assertEquals(2, run.code(), run::toString);
-        assertTrue(run.err().contains("has not responded yet; it may hang"), run::toString);
+        assertTrue(run.err().contains("has not responded yet and may be hung"), run::toString);
         assertTrue(run.err().contains("awa: asked db-1 at 127.0.0.1:" + peer.getLocalPort()), run::toString);
     }
 

@@ -114,8 +114,8 @@ final class BackupSchedule implements AutoCloseable {
                 ProblemCode.BACKUP_FAILED,
                 Severity.WARNING,
                 context.awa().status().viewer(),
-                "the scheduled backup into " + directory.path() + " has failed: " + cause,
-                "correct the cause; this is tried again within a minute");
+                "the scheduled backup to " + directory.path() + " has failed: " + cause,
+                "fix the cause; the backup is retried within a minute");
     }
 
     @Override

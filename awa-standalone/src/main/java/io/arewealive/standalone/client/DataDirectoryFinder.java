@@ -55,7 +55,7 @@ public final class DataDirectoryFinder {
         if (running.size() > 1) {
             throw new CommandFailed(
                     Exit.USAGE,
-                    running.size() + " servers run on this machine; select one by its directory:"
+                    running.size() + " servers are running on this machine; select one by its data directory:"
                             + running.stream()
                                     .limit(MAX_LISTED)
                                     .map(data -> "\n  --data " + data)

@@ -32,7 +32,7 @@ public final class RepeatedRequest {
             try {
                 T answer = question.ask();
                 if (isDisconnected) {
-                    shell.say("awa: the server responds again");
+                    shell.say("awa: the server is responding again");
                     isDisconnected = false;
                 }
                 return Optional.of(answer);
@@ -41,7 +41,8 @@ public final class RepeatedRequest {
                     throw e;
                 }
                 if (!isDisconnected) {
-                    shell.say("awa: " + e.getMessage() + "; continues after " + place + " when it responds again");
+                    shell.say("awa: " + e.getMessage() + "; will resume after " + place + " when the server"
+                            + " responds again");
                     isDisconnected = true;
                 }
                 Thread.sleep(RETRY_MILLIS);

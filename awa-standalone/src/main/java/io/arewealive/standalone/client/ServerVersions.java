@@ -33,11 +33,12 @@ public final class ServerVersions {
                 status,
                 Protocol.STORED_JOBS,
                 node -> node.id().equals(status.viewerId()),
-                "operations on jobs; upgrade all nodes");
+                "job operations; upgrade all nodes");
     }
 
     public static void requireReceivers(ClusterStatus status) {
-        require(status, Protocol.ALERTS, node -> node.id().equals(status.viewerId()), "receivers; restart it");
+        require(status, Protocol.ALERTS, node -> node.id().equals(status.viewerId()), "alert receivers; restart it"
+                + " with this version of AWA");
     }
 
     private static void require(

@@ -41,11 +41,12 @@ public final class ServersKeys {
                 .findFirst()
                 .map(setting -> KeystoreSettings.at(Path.of(setting.value())))
                 .orElseThrow(() -> new CommandFailed(
-                        Exit.CONFIGURATION, "this server has no keys; create them with awa init, and restart it"));
+                        Exit.CONFIGURATION, "this server has no keys; create TLS keys with awa init, and then restart"
+                                + " the server"));
         if (Files.exists(keystore.file()) && !Files.isReadable(keystore.file())) {
             throw new CommandFailed(
                     Exit.NOT_ALLOWED,
-                    "only root and the user of the server may read " + keystore.file()
+                    "only root and the server's user may read " + keystore.file()
                             + "; put sudo before the command");
         }
         return open(keystore.file(), keystore.password());
@@ -67,7 +68,7 @@ public final class ServersKeys {
             if (known.security().equals("tls")) {
                 throw new CommandFailed(
                         Exit.CONFIGURATION,
-                        "they use TLS, and no keys are configured here: specify the cluster's keystore in " + SETTING
+                        "they use TLS, but no keys are configured here; specify the cluster's keystore in " + SETTING
                                 + ", or the server's configuration file with --config FILE");
             }
             return Optional.empty();

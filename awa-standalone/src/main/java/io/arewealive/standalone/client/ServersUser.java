@@ -41,7 +41,7 @@ public final class ServersUser {
         try {
             return OptionalInt.of(new ProcessBuilder(words).inheritIO().start().waitFor());
         } catch (IOException e) {
-            shell.say("awa: running as root instead, who can read every file: " + e.getMessage());
+            shell.say("awa: could not switch users, so running as root, with access to every file: " + e.getMessage());
             return OptionalInt.empty();
         }
     }

@@ -43,7 +43,8 @@ record EmbeddedInstance(long pid, Path data) {
         } catch (IOException | AttachNotSupportedException | NoClassDefFoundError e) {
             throw unreachable(
                     e
-                            + "; run the command with a JDK as the user of that process, or open a JMX port in the service and"
+                            + "; run the command with a JDK as the user who owns that process, or open a JMX port in"
+                            + " the service and"
                             + " use --at HOST:PORT; a Spring Boot application also has /actuator/awa",
                     e);
         }

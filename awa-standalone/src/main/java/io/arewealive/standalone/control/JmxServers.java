@@ -93,9 +93,8 @@ public final class JmxServers implements Servers {
                                         + " runs one on this machine: put sudo -u " + owner
                                         + " before the command to connect to it")
                                 .orElse("; start one with: " + Installation.startCommand(data)
-                                        + ", or specify another directory; connect to a"
-                                        + " service with an embedded instance"
-                                        + " through its JMX port: --at HOST:PORT")));
+                                        + ", or specify another directory. To reach an application that embeds AWA,"
+                                        + " use its JMX port: --at HOST:PORT")));
     }
 
     private static RemoteServer server(Map<String, String> access) {
@@ -137,7 +136,7 @@ public final class JmxServers implements Servers {
     }
 
     private static String ended(Path data) {
-        return "the server of " + data + " has ended; start it with: " + Installation.startCommand(data);
+        return "the server of " + data + " has exited; start it with: " + Installation.startCommand(data);
     }
 
     private Server withAuthor(RemoteAwa server) {

@@ -60,7 +60,7 @@ final class RegistryEndpoint implements RMIServer {
         long now = System.nanoTime();
         if (now - reportedNanos >= REPORT_INTERVAL_NANOS) {
             LOG.warn(
-                    "jmx refused a wrong user or password from {}; refused since the start: {}",
+                    "jmx refused a wrong user or password from {}; failed logins since startup: {}",
                     caller(),
                     rejectedLogins);
             reportedNanos = now;

@@ -180,7 +180,7 @@ public final class DemoCluster implements AutoCloseable {
     private void requireAlive(String name, String goal) {
         ServerProcess process = find(name);
         if (!process.isAlive()) {
-            throw new DemoException(name + " ended while waiting for: " + goal + "\n" + logs());
+            throw new DemoException(name + " exited while the demo was waiting for: " + goal + "\n" + logs());
         }
     }
 

@@ -69,11 +69,12 @@ final class AddressesCheck {
                 return Finding.warn(
                         SUBJECT,
                         whole + ", which is not an address of this machine",
-                        "this is correct behind a router with address translation (NAT); otherwise set " + HOST);
+                        "this is expected behind a NAT router; otherwise set " + HOST);
             }
             boolean loopback = Arrays.stream(addresses).allMatch(InetAddress::isLoopbackAddress);
             return loopback && !config.network().isLoopback()
-                    ? Finding.fail(SUBJECT, whole + ", where other nodes only reach themselves", "set " + HOST)
+                    ? Finding.fail(SUBJECT, whole + ", a loopback address that other machines cannot reach", "set "
+                            + HOST)
                     : Finding.ok(SUBJECT, whole);
         } catch (UnknownHostException e) {
             return Finding.fail(

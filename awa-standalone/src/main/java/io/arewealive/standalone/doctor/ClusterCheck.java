@@ -23,7 +23,7 @@ final class ClusterCheck {
                 .orElseGet(() -> List.of(Finding.warn(
                         SUBJECT,
                         "no server of " + context.data()
-                                + " responds to this user: the state and the clocks of the other nodes are unknown",
+                                + " responds to this user: cannot check the state and clocks of the other nodes",
                         "if it is not running, start it with: " + Installation.startCommand(context.data()))));
     }
 
@@ -31,8 +31,8 @@ final class ClusterCheck {
         List<Finding> found = new ArrayList<>();
         found.add(Finding.ok(
                 SUBJECT,
-                "the server " + status.viewer() + " runs: "
-                        + status.summary().online() + " of " + status.summary().total() + " online, connections: "
+                "the server " + status.viewer() + " is running: " + status.summary().online() + " of "
+                        + status.summary().total() + " online, connections: "
                         + status.security()));
         status.problems().stream()
                 .filter(problem -> problem.severity() != Severity.INFO)

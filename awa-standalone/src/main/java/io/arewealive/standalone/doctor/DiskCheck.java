@@ -35,8 +35,8 @@ final class DiskCheck {
             return List.of(Finding.fail(
                     SUBJECT,
                     directory + " cannot be written by this user (" + e + ")",
-                    "run this command as the user of the server; change the owner of the directory to that user;"
-                            + " or repair the disk"));
+                    "run this command as the server's user, make that user the owner of the directory, or repair"
+                            + " the disk"));
         }
     }
 
@@ -67,7 +67,8 @@ final class DiskCheck {
             return Finding.fail(SUBJECT, said, "use a faster disk: every write and every election waits for it");
         }
         return millis >= SLOW_MILLIS
-                ? Finding.warn(SUBJECT, said, "every write takes that long; check what else uses the disk")
+                ? Finding.warn(SUBJECT, said, "every write takes at least that long; check whether other processes"
+                        + " are using the disk")
                 : Finding.ok(SUBJECT, said);
     }
 

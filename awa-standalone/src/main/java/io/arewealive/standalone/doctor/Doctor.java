@@ -39,10 +39,10 @@ public final class Doctor {
             return check.findings().apply(context).stream();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Stream.of(Finding.warn(check.subject(), "the check was interrupted", "repeat it"));
+            return Stream.of(Finding.warn(check.subject(), "the check was interrupted", "run awa doctor again"));
         } catch (RuntimeException e) {
             return Stream.of(
-                    Finding.warn(check.subject(), "the check failed: " + e, "this is a defect, please" + " report it"));
+                    Finding.warn(check.subject(), "the check failed: " + e, "this is a bug; please report it"));
         }
     }
 }

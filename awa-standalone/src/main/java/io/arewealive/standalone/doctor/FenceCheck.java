@@ -71,7 +71,7 @@ final class FenceCheck {
         if (row.isEmpty() && context.status().isPresent()) {
             return Finding.warn(
                     SUBJECT,
-                    file.file() + " has a line for " + node + ", which is no node",
+                    file.file() + " has a line for " + node + ", which is not a node of this cluster",
                     "use the names that awa status shows");
         }
         return agent.get()
@@ -81,7 +81,7 @@ final class FenceCheck {
                                 .isPresent())
                 .map(why -> Finding.fail(
                         SUBJECT, node + " cannot be fenced: " + why, "correct " + file.file() + " or the device"))
-                .orElseGet(() -> Finding.ok(SUBJECT, "the device of " + node + " answers"));
+                .orElseGet(() -> Finding.ok(SUBJECT, "the fence device of " + node + " responds"));
     }
 
     private static boolean isPublic(Path file) {

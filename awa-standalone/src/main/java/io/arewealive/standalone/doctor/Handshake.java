@@ -57,8 +57,8 @@ record Handshake(Optional<AwaConfig> config) {
             return Finding.fail(
                     SUBJECT,
                     where + what + " (" + failure.getMessage() + "); this does not indicate a problem with its keys",
-                    "its server may be busy or hang: check it there. Or large packets are lost on the way; test"
-                            + " this with: ping -c 3 -M do -s 1400 " + address);
+                    "check whether the server on that host is busy or hung. Large packets may also be getting lost"
+                            + " (MTU); test this with: ping -c 3 -M do -s 1400 " + address);
         }
         return Finding.fail(
                 SUBJECT,

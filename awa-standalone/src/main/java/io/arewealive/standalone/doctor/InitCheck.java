@@ -14,8 +14,8 @@ final class InitCheck {
         return context.pid().orElse(0) == 1
                 ? List.of(Finding.warn(
                         "processes",
-                        "the server is process 1, which must reap ended processes: control scripts of packages"
-                                + " that look for a process by its id still find it after its end",
+                        "the server is process 1, which must reap zombie processes: a package control script that"
+                                + " looks up a process by its PID will still find the process after it exits",
                         "run an init process as process 1, for example with: docker run --init"))
                 : List.of();
     }

@@ -54,7 +54,7 @@ final class KeysCheck {
             return List.of(Finding.fail(
                     SUBJECT,
                     String.valueOf(e.getMessage()),
-                    "copy the files cluster.* from a server where they" + " work"));
+                    "copy the cluster.* files from a working server"));
         }
     }
 

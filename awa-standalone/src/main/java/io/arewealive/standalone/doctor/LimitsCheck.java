@@ -25,7 +25,7 @@ final class LimitsCheck {
         } catch (IOException e) {
             return List.of(Finding.warn(
                     SUBJECT,
-                    "the limit of open files is unknown on this machine",
+                    "the open file limit is unknown on this machine",
                     "make sure that ulimit -n is at least " + RECOMMENDED_FILES));
         }
     }

@@ -31,8 +31,8 @@ final class PackagesCheck {
                             SUBJECT,
                             each.message(),
                             each.key().equals(FenceFile.SETTING)
-                                    ? "this server cannot fence with it until it is corrected"
-                                    : "this server does not start the package until the file is corrected")));
+                                    ? "correct the fence file; until then, this server cannot use it to fence nodes"
+                                    : "correct the file; until then, this server will not start the package")));
             files.warnings().forEach(each -> found.add(Finding.warn(SUBJECT, each.toString(), "")));
         });
         found.addAll(addresses(context));
@@ -49,11 +49,12 @@ final class PackagesCheck {
             found.add(evaluate(Files.readString(Path.of("/proc", process, "status"))));
         } catch (IOException e) {
             found.add(Finding.warn(
-                    SUBJECT, "the capabilities of the server are unknown: " + e, "service addresses need Linux"));
+                    SUBJECT, "the capabilities of the server are unknown: " + e, "virtual IP addresses require Linux"));
         }
         if (!isThere("ip")) {
             found.add(Finding.fail(
-                    SUBJECT, "the program ip, which adds addresses to this machine, is missing", "install iproute2"));
+                    SUBJECT, "the ip command is missing; it is required to add virtual IP addresses", "install"
+                            + " iproute2"));
         }
         return found;
     }
@@ -66,7 +67,7 @@ final class PackagesCheck {
         boolean isAllowed =
                 has(isRoot ? bounding : ambient); // programs run by root receive the capabilities in its bounding set
         return isAllowed
-                ? Finding.ok(SUBJECT, "the server can add service addresses to this machine")
+                ? Finding.ok(SUBJECT, "the server can add virtual IP addresses to this machine")
                 : Finding.fail(
                         SUBJECT,
                         "the server is not permitted to change the addresses of this machine, so packages with"

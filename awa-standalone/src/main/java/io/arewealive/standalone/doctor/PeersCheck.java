@@ -83,17 +83,17 @@ final class PeersCheck {
      * connections open.
      */
     private static Finding checkInbound(HostPort peer, InetAddress[] addresses, DoctorContext context) {
-        String cannot = "whether " + peer + " reaches this machine cannot be tested from here: ";
-        String there = "run there: awa doctor --peer " + own(context);
+        String cannot = "cannot test from here whether " + peer + " can reach this machine: ";
+        String there = "on that node, run: awa doctor --peer " + own(context);
         Optional<NodeStatus> self = context.status().flatMap(PeersCheck::self);
         if (self.isEmpty()) {
-            return Finding.warn(SUBJECT, cannot + "no server runs here", there);
+            return Finding.warn(SUBJECT, cannot + "no server is running here", there);
         }
         Optional<Set<InetAddress>> callers = Connections.to(self.get().port());
         if (callers.isPresent() && Arrays.stream(addresses).anyMatch(callers.get()::contains)) {
             return Finding.ok(
                     SUBJECT,
-                    peer + " has opened a connection to this server: it reaches port "
+                    peer + " has opened a connection to this server, so it can reach port "
                             + self.get().port());
         }
         boolean online = context.status().stream()

@@ -40,7 +40,7 @@ final class PortCheck {
             return Finding.warn(
                     SUBJECT,
                     "the local server does not respond at " + where + " from this machine (" + e.getMessage() + ")",
-                    "this is correct behind a router with address translation (NAT); otherwise check awa.bind,"
+                    "this is expected behind a NAT router; otherwise check awa.bind,"
                             + " awa.node.host and the firewall");
         }
     }

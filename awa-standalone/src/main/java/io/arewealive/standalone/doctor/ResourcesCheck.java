@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class ResourcesCheck {
     private static final String SUBJECT = "resources";
     private static final String DROP_IN =
-            "install the drop-in /usr/share/awa/share/systemd/resources.conf as its first lines describe";
+            "install the drop-in /usr/share/awa/share/systemd/resources.conf, as described at the top of that file";
     private static final Pattern ROOT = Pattern.compile("(?m)^Uid:\\s+\\d+\\s+0\\s");
     private static final Pattern SERVICE = Pattern.compile("(?m)/awa\\.service$");
 
@@ -52,8 +52,7 @@ final class ResourcesCheck {
                             ? rights(context.pid().getAsLong())
                             : Finding.warn(
                                     SUBJECT,
-                                    "the rights of the server are unknown",
-                                    "start it, and repeat this check"));
+                                    "the server's privileges are unknown", "start the server, and repeat this check"));
         }
         return found;
     }
@@ -67,7 +66,8 @@ final class ResourcesCheck {
     /** Only the server opens the device, because that arms it. */
     private static Finding watchdog(Path device) {
         return Files.exists(device)
-                ? Finding.ok(SUBJECT, "the watchdog " + device + " exists; awa status says if the server cannot arm it")
+                ? Finding.ok(SUBJECT, "the watchdog " + device + " exists; awa status reports a problem if the server"
+                        + " cannot arm it")
                 : Finding.fail(
                         SUBJECT,
                         "the watchdog " + device + " does not exist",
@@ -81,7 +81,8 @@ final class ResourcesCheck {
             inspection.errors().forEach(each -> found.add(Finding.fail(SUBJECT, name + ", " + each, "")));
             inspection.warnings().forEach(each -> found.add(Finding.warn(SUBJECT, name + ", " + each, "")));
             return found.isEmpty()
-                    ? List.of(Finding.ok(SUBJECT, name + " has its agents, and they know its parameters"))
+                    ? List.of(Finding.ok(SUBJECT, name + ": all resource agents are installed and recognize the"
+                            + " configured parameters"))
                     : found;
         }
     }
@@ -100,12 +101,12 @@ final class ResourcesCheck {
             if (isService
                     && !Files.readSymbolicLink(server.resolve("ns/mnt"))
                             .equals(Files.readSymbolicLink(Path.of("/proc/1/ns/mnt")))) {
-                return Finding.fail(SUBJECT, "what the server mounts is not visible to the host", DROP_IN);
+                return Finding.fail(SUBJECT, "file systems that the server mounts are not visible to the host", DROP_IN);
             }
             return Finding.ok(
                     SUBJECT, "the server runs as root" + (isService ? ", and shares the mounts of the host" : ""));
         } catch (IOException e) {
-            return Finding.warn(SUBJECT, "the rights of the server are unknown: " + e, "repeat this check as root");
+            return Finding.warn(SUBJECT, "the server's privileges are unknown: " + e, "repeat this check as root");
         }
     }
 }

@@ -32,7 +32,7 @@ final class SoftwareCheck {
                 found.add(Finding.warn(
                         SUBJECT,
                         "the nodes of the cluster run AWA " + String.join(", ", versions),
-                        "upgrade the remaining nodes, one after the other"));
+                        "upgrade the remaining nodes, one at a time"));
             }
         });
         return found;

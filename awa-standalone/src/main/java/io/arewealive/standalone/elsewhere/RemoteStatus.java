@@ -30,7 +30,8 @@ final class RemoteStatus {
                 maintained ? Severity.INFO : Severity.WARNING,
                 self,
                 "the local server does not respond; " + source + " reports this status",
-                "check the end of its log, and whether its process hangs; if it has ended, start it with: "
+                "check the end of the server's log, and whether its process is hung; if the server has exited, start"
+                        + " it with: "
                         + startCommand));
 
         for (Problem problem : seen.problems()) {

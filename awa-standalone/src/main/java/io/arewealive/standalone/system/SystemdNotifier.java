@@ -50,7 +50,7 @@ public final class SystemdNotifier {
                     new ProcessBuilder("systemd-notify", message).inheritIO().start();
             try {
                 if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
-                    LOG.warn("systemd-notify {} has failed; check that the unit has NotifyAccess=all", message);
+                    LOG.warn("systemd-notify {} failed; check that the unit has NotifyAccess=all", message);
                 }
             } finally {
                 process.destroyForcibly();

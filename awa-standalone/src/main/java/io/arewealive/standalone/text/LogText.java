@@ -48,7 +48,7 @@ public final class LogText {
         }
         return Optional.of("as known to " + status.viewer() + ", which is not the leader"
                 + status.leader()
-                        .map(leader -> "; only " + leader + " knows the entries on each disk")
+                        .map(leader -> "; only " + leader + " knows which entries each node has on disk")
                         .orElse("; no leader is known"));
     }
 

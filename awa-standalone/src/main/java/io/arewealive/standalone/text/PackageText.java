@@ -46,9 +46,11 @@ public final class PackageText {
         add(lines, "addresses", found.addresses());
         List<String> wanted = new ArrayList<>();
         wanted.add(
-                desired.run() ? "it should run" : "it should not run; start it with awa package run " + found.name());
+                desired.run() ? "should be running" : "should be stopped; start it with awa package run "
+                        + found.name());
         desired.move()
-                .ifPresent(node -> wanted.add("on " + node + " preferably, until awa package unbind " + found.name()));
+                .ifPresent(node -> wanted.add("preferably on " + node + ", until you run awa package unbind "
+                        + found.name()));
         new TreeMap<>(desired.ban())
                 .forEach((node, until) ->
                         wanted.add("not on " + node + " until " + until.truncatedTo(ChronoUnit.SECONDS)));
@@ -62,7 +64,7 @@ public final class PackageText {
 
     private static String wayToCandidates(PackageDefinition definition, DesiredPackageState desired) {
         if (!desired.run()) {
-            return "none: it should not run";
+            return "none: the package should be stopped";
         }
         if (!desired.ban().isEmpty()) {
             return "none: the only nodes that can run it are excluded, see below";

@@ -38,7 +38,8 @@ public final class SnmptrapdUsers {
                 values.getOrDefault(USERS + user + ".priv-protocol", "AES-128").replace("AES-128", "AES");
         String rest = user + " " + auth + " AUTH-PASSWORD " + priv + " PRIV-PASSWORD";
         List<String> lines = new ArrayList<>();
-        lines.add("# Informs of the user " + user + "; replace AUTH-PASSWORD and PRIV-PASSWORD by its passwords.");
+        lines.add("# Informs of the user " + user + "; replace AUTH-PASSWORD and PRIV-PASSWORD with the user's"
+                + " passwords.");
         lines.add("createUser " + rest);
         lines.add("# Traps of the same user, one line for each server: "
                 + status.nodes().stream().map(node -> node.name()).collect(Collectors.joining(", ")));

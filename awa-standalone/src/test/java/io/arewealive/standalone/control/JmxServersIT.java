@@ -41,7 +41,7 @@ class JmxServersIT {
 
         var failure = assertThrows(NoServerException.class, () -> servers.of(data, TIMEOUT));
 
-        assertTrue(failure.getMessage().contains("has ended"), failure::getMessage);
+        assertTrue(failure.getMessage().contains("has exited"), failure::getMessage);
     }
 
     @Test

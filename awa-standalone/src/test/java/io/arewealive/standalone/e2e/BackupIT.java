@@ -52,7 +52,7 @@ class BackupIT {
     private static void restoreWhileClusterIsRunning(Path place, Path file) throws IOException {
         try (Box early = new Box(place, "early").withoutDatabase()) {
             Box.Result restored = done(early.awa("restore", file.toString(), "--name", "db-1"));
-            assertTrue(restored.out().contains("it is a new cluster"), restored::toString);
+            assertTrue(restored.out().contains("this is a new cluster"), restored::toString);
 
             Files.delete(early.directory()
                     .resolve("cluster_info.json")); // the command recommends to start the server with --data alone

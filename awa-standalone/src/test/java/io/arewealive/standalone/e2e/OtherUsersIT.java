@@ -69,7 +69,7 @@ class OtherUsersIT {
         Box.Result write = Launcher.run(box.directory(), words);
         assertEquals(77, write.code(), write::toString);
         assertEquals(
-                "awa: user nobody has only read access to this server; run awa kv set as root or as the user of the server\n",
+                "awa: user nobody has only read access to this server; run awa kv set as root or as the server's user\n",
                 write.err());
     }
 

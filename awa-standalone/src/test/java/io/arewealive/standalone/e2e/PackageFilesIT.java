@@ -78,7 +78,7 @@ class PackageFilesIT {
 
             Box.Result moved = first.awa("package", "move", "web", "db-2", "--once");
 
-            assertTrue(moved.err().contains("the move is cancelled"), moved::toString);
+            assertTrue(moved.err().contains("the move is canceled"), moved::toString);
             String desired = first.awa("kv", "get", "awa/package/web/wish").out();
             assertTrue(desired.contains("\"move\":\"db-1\"") && desired.contains("\"ban\":{\"db-2\""), desired);
         }
@@ -179,7 +179,7 @@ class PackageFilesIT {
             assertEquals(
                     List.of(false, false, true, false),
                     results.stream()
-                            .map(each -> each.err().contains("next start"))
+                            .map(each -> each.err().contains("when the package restarts"))
                             .toList());
             Box.Result ofNewPackage = servers.box(1).awa("package", "address", "other", "nonsense");
             assertEquals(ofNewPackage.code(), results.get(3).code());

@@ -190,7 +190,7 @@ class PackageKillIT {
 
         Box.Result deleted = other.awa("package", "delete", "disk", "--timeout", "1");
         assertEquals(1, deleted.code());
-        assertTrue(deleted.err().contains("is not stopped yet on " + holder.name()), deleted::toString);
+        assertTrue(deleted.err().contains("has not stopped yet on " + holder.name()), deleted::toString);
         assertEquals(0, other.awa("package", "run", "disk").code());
 
         Files.writeString(home.resolve("mounted.free"), "");

@@ -84,7 +84,7 @@ class PeerStatusIT {
         Box.Result shown = status(down.directory());
 
         assertEquals(2, shown.code(), shown::toString);
-        assertTrue(shown.err().contains("has ended; start it with: awa server"), shown::toString);
+        assertTrue(shown.err().contains("has exited; start it with: awa server"), shown::toString);
         assertTrue(shown.err().matches("(?s).*awa: asked db-[12] at 127.0.0.1:\\d+\n"), shown::toString);
         assertTrue(shown.out().matches("(?s)Cluster awa: 2 of 3 online, .*; seen by db-[12] at .*"), shown::toString);
         assertTrue(shown.out().lines().anyMatch(line -> line.matches("db-3 .* Offline .*")), shown::toString);
@@ -100,7 +100,7 @@ class PeerStatusIT {
     private void reportsMissingForeignAndUnreadableKeys() throws Exception {
         Path without = Files.createDirectory(home.resolve("without"));
         assertStatusUnknown(
-                without, "awa: the other nodes were not queried: they use TLS, and no keys are configured here");
+                without, "awa: the other nodes were not queried: they use TLS, but no keys are configured here");
 
         Path foreign = Files.createDirectory(home.resolve("foreign"));
         assertEquals(

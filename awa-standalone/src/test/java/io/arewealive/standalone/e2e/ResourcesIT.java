@@ -41,7 +41,7 @@ class ResourcesIT {
             awaitText(viewer, "events", "login failed");
             awaitText(viewer, "doctor", "db-3 cannot be fenced");
             writeFenceFile("right");
-            awaitText(viewer, "doctor", "the device of db-3 answers");
+            awaitText(viewer, "doctor", "the fence device of db-3 responds");
 
             Box.Result refused = init(viewer, "db", agent.resources("disk prot=1"));
             assertTrue(refused.code() != 0 && refused.err().contains("it has no parameter prot"), refused::toString);

@@ -95,7 +95,7 @@ class ServerIT {
         await().atMost(TIMEOUT).until(() -> awaInJvm("status", "--data", "db-1").code() == 2);
         Result gone = awa("status", "--data", "db-2");
         assertEquals(2, gone.code(), gone.err());
-        assertTrue(gone.err().contains("has ended") && gone.err().contains("asked db-1 at 127.0.0.1:"), gone.err());
+        assertTrue(gone.err().contains("has exited") && gone.err().contains("asked db-1 at 127.0.0.1:"), gone.err());
     }
 
     /** Java reads this hosts file for each lookup. A pipe that has no writer simulates a name server that does not respond. */

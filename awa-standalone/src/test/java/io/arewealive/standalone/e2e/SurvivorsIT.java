@@ -66,7 +66,7 @@ class SurvivorsIT {
         }
         Box.Result itself = cluster.box(3).awa("status");
         assertEquals(2, itself.code(), itself::toString);
-        assertTrue(itself.err().contains("has ended"), itself::toString);
+        assertTrue(itself.err().contains("has exited"), itself::toString);
     }
 
     @Test

@@ -130,7 +130,7 @@ class SuspendedIT {
         Duration taken = Duration.ofNanos(System.nanoTime() - begin);
 
         assertEquals(2, shown.code(), shown::toString);
-        assertTrue(shown.err().contains("has not responded yet; it may hang"), shown::toString);
+        assertTrue(shown.err().contains("has not responded yet and may be hung"), shown::toString);
         assertTrue(shown.err().contains("awa: asked db-"), shown::toString);
         assertTrue(
                 shown.out().lines().anyMatch(line -> line.matches(victim.name() + " .* Offline .*")), shown::toString);

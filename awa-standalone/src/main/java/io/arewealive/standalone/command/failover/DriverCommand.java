@@ -86,7 +86,7 @@ public final class DriverCommand extends AskingCommand implements Callable<Integ
         String driverName = Node.requireName(Optional.ofNullable(name)
                 .orElseGet(() -> file == null ? "clustd" : file.getFileName().toString()));
         if (serverOptions().isSelectedByAddress()) {
-            throw usageError("a driver runs on the machine of its server; use --data DIR instead of --at");
+            throw usageError("a driver must run on the same machine as its server; use --data DIR instead of --at");
         }
         if (!Failover.isName(leadership)) {
             throw usageError("\"" + leadership + "\" is not a valid leadership name; list all leaderships with: awa"

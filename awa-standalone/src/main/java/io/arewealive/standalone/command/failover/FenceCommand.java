@@ -64,14 +64,15 @@ final class FenceCommand implements Callable<Integer> {
                 .fenceFile()
                 .map(FenceFile::read)
                 .orElseThrow(
-                        () -> new CommandFailed(Exit.FAILED, "there are no fence agents; set " + FenceFile.SETTING));
+                        () -> new CommandFailed(Exit.FAILED, "no fence agents are configured; set "
+                                + FenceFile.SETTING));
         FenceChain agents =
                 file.find(node).orElseThrow(() -> new CommandFailed(Exit.FAILED, file.describeMissing(node)));
         if (!force) {
             throw new CommandFailed(
                     Exit.USAGE,
-                    "this cuts the power of " + node
-                            + "; make sure that it runs no package and that the others have a quorum, then repeat the command with --force");
+                    "this command cuts the power to " + node + "; make sure that the node runs no package and that"
+                            + " the other nodes have a quorum, then repeat the command with --force");
         }
         try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
             Optional<String> failure = agents.fence(programs.exec(), why -> shell.say("warning: " + why));
@@ -80,7 +81,7 @@ final class FenceCommand implements Callable<Integer> {
             }
         }
         shell.print(
-                "the agent has fenced " + node + "; check with awa status that this node went offline, and no other");
+                "the agent has fenced " + node + "; check with awa status that only that node went offline");
         return Exit.DONE;
     }
 }

@@ -66,7 +66,8 @@ public final class KnownPackages {
         if (outcome.isDone()
                 && former.isPresent()
                 && !former.get().equals(PackageVariables.definitionOf(values).addresses())) {
-            shell.say("warning: the new addresses apply only from the next start; stop and run the package");
+            shell.say("warning: the new addresses take effect only when the package restarts; use awa package stop"
+                    + " and then awa package run");
         }
         return outcome;
     }
@@ -79,8 +80,8 @@ public final class KnownPackages {
         }
         definitions(server).forEach((each, definition) -> {
             if (definition.nodes().contains(former) && !definition.nodes().contains(name)) {
-                shell.say("warning: package " + each + " does not run on " + name
-                        + " until you define it again with that name in place of " + former);
+                shell.say("warning: package " + each + " cannot run on " + name + " until you redefine the package"
+                        + " with that node name instead of " + former);
             }
         });
     }
@@ -141,11 +142,12 @@ public final class KnownPackages {
             if (wait.givesUpStop(now.state(), isStartedAgain, since(begin))) {
                 throw new CommandFailed(
                         Exit.FAILED,
-                        "package \"" + name + "\" is not stopped yet on "
+                        "package \"" + name + "\" has not stopped yet on "
                                 + now.node().orElse("its node")
                                 + now.problem().map(why -> " (" + why + ")").orElse("")
                                 + ", so it was not deleted; check it with awa package status " + name
-                                + ", and repeat the command when it is halted, or with --force if you are sure that it does not run");
+                                + ", and repeat the command when the package is halted. Add --force only if you are"
+                                + " sure that the package is not running");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);
@@ -168,7 +170,7 @@ public final class KnownPackages {
             boundElsewhere(server, name, node).ifPresent(other -> {
                 throw new CommandFailed(
                         Exit.FAILED,
-                        "package \"" + name + "\" does not move to " + node + ": a later command has bound it to "
+                        "package \"" + name + "\" will not move to " + node + ": a later command has bound it to "
                                 + other);
             });
             pendingChanges(server, name).filter(said::add).forEach(why -> shell.say("awa: " + why));
@@ -176,8 +178,8 @@ public final class KnownPackages {
                 throw new CommandFailed(
                         Exit.NOT_FINISHED,
                         "package \"" + name + "\" is not running on " + node
-                                + " yet, and the move continues; follow it with: awa package status " + name
-                                + (staysBound ? "" : ". When it has arrived, run: awa package unbind " + name));
+                                + " yet, but the move is still in progress; follow it with: awa package status " + name
+                                + (staysBound ? "" : ". After the move, run: awa package unbind " + name));
             }
             if (limit.isEmpty() && wait.isOver(now.state(), since(begin))) {
                 throw new CommandFailed(
@@ -189,10 +191,11 @@ public final class KnownPackages {
                                 + now.node().map(at -> " on " + at).orElse("")
                                 + now.problem().map(why -> " (" + why + ")").orElse("")
                                 + (staysBound
-                                        ? "; it moves there as soon as possible, unless you run awa package unbind "
+                                        ? "; it will move there as soon as possible, unless you run awa package unbind "
                                                 + name
-                                        : "; the move is cancelled")
-                                + ". For a failed start see awa events, otherwise awa package explain " + name);
+                                        : "; the move is canceled")
+                                + ". If the package failed to start, see awa events; otherwise, run awa package"
+                                + " explain " + name);
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             now = existing(server, name);

@@ -50,7 +50,7 @@ public final class LockGroup extends Group {
         } catch (ReadException e) {
             throw new CommandFailed(
                     hasNoQuorum(server) ? Outcomes.NO_QUORUM : Outcomes.NO_LEADER,
-                    "the locks are unknown: " + e.getMessage());
+                    "cannot read the locks: " + e.getMessage());
         }
     }
 
@@ -121,15 +121,15 @@ public final class LockGroup extends Group {
             StoredLock lock = read(server, () -> StoredLock.find(server.keyValue(), name, timeout))
                     .orElseThrow(() -> failure("is not held; see awa lock list"));
             if (lock.token() != token) {
-                throw failure("has another token than " + token + ", so it may have a new holder; see awa lock list");
+                throw failure("no longer has token " + token + ", so it may have a new holder; see awa lock list");
             }
             if (!force) {
                 throw failure("may still be in use on " + lock.holder().orElse("its node")
-                        + "; make sure that its work has ended, and add --force");
+                        + "; if you are sure that the lock holder has stopped working, add --force");
             }
             Outcome outcome = server.keyValue().write(id, lock.release(), timeout);
             if (outcome.isRefused(Refusal.LEASE_GONE)) {
-                throw failure("has just been extended or has ended; see awa lock list");
+                throw failure("has just been extended, has been released or has expired; see awa lock list");
             }
             return outcome;
         }

@@ -216,8 +216,9 @@ public final class PackageGroup extends Group {
         @Override
         protected void done(Server server, Outcome.Done done) {
             super.done(server, done);
-            shell().say("awa: " + name() + " is halted on all nodes until: awa package run " + name()
-                    + ". To hand it to another node instead, run that, and then: awa package move " + name()
+            shell().say("awa: " + name() + " stays halted on all nodes until you run: awa package run " + name()
+                    + ". To move the package to another node instead, run that command and then: awa package move "
+                    + name()
                     + " NODE --once");
         }
     }
@@ -341,7 +342,7 @@ public final class PackageGroup extends Group {
                 Outcome outcome =
                         new ServerPackages(server).change(server.packages().newCommandId(), each, timeout);
                 if (!outcome.isDone()) {
-                    shell().say("warning: the former binding or ban of " + name() + " is not restored: "
+                    shell().say("warning: the previous binding or ban of " + name() + " could not be restored: "
                             + outcome.explain());
                 }
             }

@@ -147,7 +147,7 @@ public final class ScheduleGroup extends Group {
     @Command(name = "run", description = "Trigger one run of a job now, or after the current run finishes.")
     private static final class Run extends OperationCommand {
         Run(Shell shell) {
-            super(shell, JobOperation.RUN_NOW, "runs as soon as possible; awa schedule history shows the outcome");
+            super(shell, JobOperation.RUN_NOW, "will run as soon as possible; awa schedule history shows the outcome");
         }
     }
 

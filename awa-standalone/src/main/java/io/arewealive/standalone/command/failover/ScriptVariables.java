@@ -106,7 +106,7 @@ public final class ScriptVariables {
                             (chosen, advised) -> chosen.isEmpty() ? advised : chosen));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailed(Exit.FAILED, "interrupted while the agents were read; nothing was written");
+            throw new CommandFailed(Exit.FAILED, "interrupted while reading the resource agents; nothing was written");
         }
     }
 
@@ -189,7 +189,7 @@ public final class ScriptVariables {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new CommandFailed(
-                        Exit.FAILED, script + " echo " + variable + " takes longer than " + TIMEOUT_SECONDS + " s");
+                        Exit.FAILED, script + " echo " + variable + " did not finish within " + TIMEOUT_SECONDS + " s");
             }
             byte[] said = process.getInputStream().readNBytes(1_000);
             return process.exitValue() == 0

@@ -44,7 +44,7 @@ final class KvCasCommand extends KvValueCommand {
     @Override
     KvWrite write(String targetKey, long leaseId, List<String> arguments) {
         if (absent && revision != null) {
-            throw usageError("--absent and --revision exclude each other");
+            throw usageError("--absent and --revision cannot be used together");
         }
         if (revision != null) {
             return new KvWrite.SetAtRevision(targetKey, revision, value(arguments, 0), leaseId);

@@ -37,7 +37,7 @@ final class KvGetCommand extends KvReadCommand {
     protected void check() {
         require(() -> KvKeys.requireKey(key));
         if (raw && printing().json()) {
-            throw usageError("--raw and --json exclude each other");
+            throw usageError("--raw and --json cannot be used together");
         }
     }
 

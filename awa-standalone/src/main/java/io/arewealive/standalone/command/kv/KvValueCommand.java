@@ -94,8 +94,8 @@ public abstract class KvValueCommand extends KvWriteCommand {
                     words.size() < wanted
                             ? "the value is missing; specify it, or use --file"
                             : file == null
-                                    ? "too many arguments; quote a value that contains blanks"
-                                    : "a value and --file exclude each other");
+                                    ? "too many arguments; quote a value that contains spaces"
+                                    : "a value and --file cannot be used together");
         }
         return file == null ? text(words.get(before)) : fromFile(file);
     }

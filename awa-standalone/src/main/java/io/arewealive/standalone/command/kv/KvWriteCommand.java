@@ -43,8 +43,8 @@ abstract class KvWriteCommand extends WriteCommand {
         if (!force && isOwn(server, write)) {
             throw new CommandFailed(
                     Exit.FAILED,
-                    "this record belongs to AWA and controls leaderships, packages or locks; add --force if you"
-                            + " know the consequences");
+                    "this record belongs to AWA and controls leaderships, packages or locks; add --force only if you"
+                            + " understand the consequences");
         }
         return server.keyValue().write(id, write, timeout);
     }

@@ -103,10 +103,12 @@ public final class MemberGroup extends Group {
         @Override
         void explain(String node, LogStatus status) {
             shell().say("awa: " + node
-                    + " stays in the cluster as an observer; to take it out, stop it and run: awa node delete " + node);
+                    + " stays in the cluster as an observer; to remove it from the cluster, stop it and run: awa node"
+                    + " delete " + node);
             if (status.voters().size() == 1 && status.members().size() > 2) {
                 shell().say("awa: only " + status.voters().get(0)
-                        + " votes now, because the number of voters is odd; its loss stops all writes."
+                        + " votes now, because the number of voters must be odd; losing that node would block all"
+                        + " writes."
                         + " To undo this, run: awa member add " + node);
             }
         }

@@ -130,8 +130,8 @@ public final class BackupCommand extends ServerCommand {
                     .add("revision", ready.revision())
                     .build()));
         } else {
-            shell().print(file + ": " + ready.bytes() + " bytes, index " + ready.index() + " of the log, version "
-                    + ready.version() + " of the table, revision " + ready.revision() + " of the keys");
+            shell().print(file + ": " + ready.bytes() + " bytes, log index " + ready.index() + ", node table version "
+                    + ready.version() + ", key-value revision " + ready.revision());
         }
     }
 }

@@ -58,7 +58,7 @@ final class BackupVerification {
         } catch (IOException e) {
             throw new CommandFailed(
                     Exit.BAD_INPUT,
-                    "cannot list " + directory + " (" + e + "); run this command as root or as the user of the server");
+                    "cannot list " + directory + " (" + e + "); run this command as root or as the server's user");
         }
     }
 }

@@ -133,7 +133,7 @@ public final class BundleCommand implements Callable<Integer> {
                 "settings-here.txt",
                 () -> settings(serverOptions.settings(shell).settings()));
         bundle.add("threads.txt", () -> ask(Server::threads));
-        bundle.add("log.txt", () -> pid.isPresent() ? ServerLog.tail(pid.getAsLong()) : "no server runs\n");
+        bundle.add("log.txt", () -> pid.isPresent() ? ServerLog.tail(pid.getAsLong()) : "no server is running\n");
         bundle.add("files.txt", () -> FileList.of(data));
     }
 

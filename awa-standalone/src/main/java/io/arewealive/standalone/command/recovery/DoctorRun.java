@@ -59,7 +59,7 @@ final class DoctorRun {
             config.warnings()
                     .forEach(warning -> found.add(new Finding(Level.WARN, "settings", warning.toString(), "")));
             if (config.warnings().isEmpty()) {
-                found.add(new Finding(Level.OK, "settings", "the settings of a server started here are valid", ""));
+                found.add(new Finding(Level.OK, "settings", "the server settings on this machine are valid", ""));
             }
             return Optional.of(config);
         } catch (ConfigException e) {
@@ -68,8 +68,8 @@ final class DoctorRun {
                         Level.FAIL,
                         "settings",
                         problem.toString(),
-                        "a server of this user cannot start with this setting; run this command as the"
-                                + " user of the server, or correct the setting"));
+                        "a server started by this user would fail on this setting; run this command as the server's"
+                                + " user, or correct the setting"));
             }
             return Optional.empty();
         }
@@ -85,7 +85,8 @@ final class DoctorRun {
             return Optional.empty();
         } catch (RemoteAwaException e) {
             found.add(
-                    new Finding(Level.WARN, "server", String.valueOf(e.getMessage()), "check its log and its process"));
+                    new Finding(Level.WARN, "server", String.valueOf(e.getMessage()), "check the server's log and"
+                            + " process"));
             return Optional.empty();
         }
     }

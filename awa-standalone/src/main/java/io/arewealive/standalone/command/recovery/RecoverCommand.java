@@ -58,10 +58,10 @@ public final class RecoverCommand implements Callable<Integer> {
             Path former = survivor.recover(Instant.now());
             shell.print(List.of(
                     survivor.name() + " continues alone in epoch " + (survivor.epoch() + 1) + ", with version "
-                            + survivor.version() + " of the table",
-                    "its previous log is kept in " + former + "; it is no longer used",
+                            + survivor.version() + " of the node table",
+                    "its previous log is kept in " + former + "; that log is no longer used",
                     "next: start this server as before (" + Installation.startCommand(directory)
-                            + "), then the others one by one; they copy all data from it"));
+                            + "), then start the other servers one by one; they will copy all data from this server"));
             return Exit.DONE;
         }
     }
@@ -72,10 +72,9 @@ public final class RecoverCommand implements Callable<Integer> {
             throw new CommandFailed(
                     Exit.FAILED,
                     "the quorum is not lost: " + String.join(", ", there) + " can be reached at the port"
-                            + (there.size() == 1 ? "" : "s") + " of the node table, and together with "
-                            + survivor.name()
-                            + " they are a majority. Nothing was changed. Start " + survivor.name()
-                            + " again; to give up those nodes anyway, stop them first");
+                            + (there.size() == 1 ? "" : "s") + " listed in the node table, and together with "
+                            + survivor.name() + " they are a majority. Nothing was changed. Start " + survivor.name()
+                            + " again; to recover without those nodes anyway, stop them first");
         }
     }
 
@@ -85,14 +84,14 @@ public final class RecoverCommand implements Callable<Integer> {
                         + ") continue without the other nodes:",
                 "  - The voters are " + String.join(", ", survivor.voters()) + ". Afterwards, only " + survivor.name()
                         + " votes, in epoch " + (survivor.epoch() + 1) + ", until other nodes have caught up.",
-                "  - It has version " + survivor.version() + " of the table"
-                        + survivor.lastChange()
+                "  - It has version " + survivor.version() + " of the node table" + survivor.lastChange()
                                 .map(time -> ", last changed at " + time)
                                 .orElse("")
-                        + ". Changes that other nodes acknowledged and that never reached it are lost.",
-                "  - The other nodes set their logs aside when they connect to it again, and copy all data from"
-                        + " it. Until then they continue as before: if a majority of them still runs somewhere,"
-                        + " stop it first, or the changes that it acknowledges from now on are lost, too.",
+                        + ". Changes that other nodes acknowledged but that never reached this node will be lost.",
+                "  - When the other nodes reconnect, they set their logs aside and copy all data from this node."
+                        + " Until then, they continue as before. If a majority of them is still running somewhere,"
+                        + " stop those nodes first, or the changes that they acknowledge from now on will also"
+                        + " be lost.",
                 "  - Do this only if the data directories of a majority cannot be recovered, and on one server"
                         + " only, the one with the highest version: awa recover --force --data " + directory);
     }

@@ -94,12 +94,12 @@ public final class RestoreCommand implements Callable<Integer> {
         UUID cluster = restoration.into(directory, own, Instant.now());
         List<String> said = new ArrayList<>(List.of(
                 "restored " + file + ", " + input.describe(),
-                "it is a new cluster (" + cluster + ") with " + own + " as its only voter, in " + directory,
+                "this is a new cluster (" + cluster + ") with " + own + " as its only voter, in " + directory,
                 "next: stop all running servers of the previous cluster; then start this one as " + own
                         + " with " + Installation.startCommand(directory)
-                        + ", and the others with their own empty data directories and "
+                        + ", and add the other servers, each with an empty data directory, using "
                         + (directory.equals(Installation.DATA)
-                                ? "the command that this prints here: awa join-token create"
+                                ? "the awa join command that you get by running this here: awa join-token create"
                                 : "--join")));
         restoration
                 .maintenanceEnds(Instant.now())

@@ -180,19 +180,20 @@ public final class RunServerCommand implements Callable<Integer> {
     }
 
     private StartDecision askForStart(StartException none) {
-        String unknown = "there is no data of a cluster node in " + dataDirectory();
+        String unknown = "there is no cluster data in " + dataDirectory();
         if (isPackagedServer()) {
             throw new CommandFailed(
                     none.reason().exitCode(),
                     unknown
-                            + "; run awa join-token create on a running server, and the command that it prints here. If all servers have lost"
+                            + "; run awa join-token create on a running server, and then run the printed command"
+                            + " here. If all servers have lost"
                             + " their data, run awa restore FILE here, or start once with awa.first=true");
         }
         if (noInput || !shell.terminal().canPrompt()) {
             throw new CommandFailed(
                     none.reason().exitCode(),
                     unknown
-                            + "; start the first node with --first, and any other with --join HOST:PORT of a"
+                            + "; start the first node with --first, and every other node with --join HOST:PORT of a"
                             + " running node (or set awa.first, awa.join, or awa.bootstrap=seeds with all"
                             + " nodes in awa.join)");
         }

@@ -86,7 +86,7 @@ final class RunningServer {
             }
             stop.await(MAINTENANCE_INTERVAL, this::maintain);
             if (awa.refusal().isPresent()) {
-                stderr.say("awa: node " + setting("awa.node.name") + " ends, the cluster refuses it: "
+                stderr.say("awa: node " + setting("awa.node.name") + " is exiting because the cluster refuses it: "
                         + CommandPlace.addTo(awa.refusal().get(), "another server"));
                 return StartException.Reason.REFUSED.exitCode();
             }
@@ -133,7 +133,8 @@ final class RunningServer {
             try {
                 Ownership.transferToOwner(directory());
             } catch (IOException e) {
-                stderr.say("awa: " + directory() + " holds files of root, which its owner may not read: " + e);
+                stderr.say("awa: " + directory() + " contains files owned by root, which the directory's owner might"
+                        + " not be able to read: " + e);
             }
         }
     }
@@ -209,8 +210,10 @@ final class RunningServer {
             return "set awa.bind to an address of this machine";
         }
         return setting("awa.join").isEmpty()
-                ? "run \"awa init\" here, and restart it. On each other host, run the \"awa join\" command that \"awa join-token create\" then prints here"
-                : "run \"awa init\" on the first server, and restart that. Here, run the \"awa join\" command that \"awa join-token create\" then prints there";
+                ? "run \"awa init\" here, and restart this server. Then run \"awa join-token create\" here, and run"
+                        + " the printed \"awa join\" command on each other host"
+                : "run \"awa init\" on the first server, and restart that server. Then run \"awa join-token create\""
+                        + " there, and run the printed \"awa join\" command here";
     }
 
     /** Shows the operator at the terminal which cluster this server has joined. */

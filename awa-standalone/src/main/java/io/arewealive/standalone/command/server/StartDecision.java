@@ -101,7 +101,7 @@ record StartDecision(Optional<String> join) {
                     ? Integer.toString(HostPort.DEFAULT_PORT)
                     : Integer.toString(Node.requirePort(Integer.parseInt(answer)));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("A port is a number between 1 and 65535.", e);
+            throw new IllegalArgumentException("Please enter a port number between 1 and 65535.", e);
         }
     }
 }

@@ -101,7 +101,7 @@ public final class ConfigGroup extends Group {
             try (Server server = serverOptions.connect(shell)) {
                 return server.settings().effective();
             } catch (NoServerException e) {
-                shell.say("awa: no server responds; these are the settings that a server started here would use");
+                shell.say("awa: no server is responding; these are the settings that a server started here would use");
                 return serverOptions.settings(shell).settings();
             }
         }
@@ -215,7 +215,8 @@ public final class ConfigGroup extends Group {
                 throw new CommandFailed(
                         Exit.USAGE,
                         key
-                                + " is secret, and every user of this machine can read a command line; pass it on stdin: awa config set "
+                                + " is secret, and command lines are visible to every user of this machine; pass the"
+                                + " value on stdin: awa config set "
                                 + key + " - <FILE");
             }
         }

@@ -90,9 +90,10 @@ public final class JoinCommand implements Callable<Integer> {
     private static void refuse(KnownNodes known) {
         throw new CommandFailed(
                 Exit.FAILED,
-                "nothing was changed: " + Installation.DATA + " has the data of node " + known.self()
+                "nothing was changed: " + Installation.DATA + " already contains the data of node " + known.self()
                         + " in a cluster named " + known.cluster()
-                        + ". To leave that cluster, or to replace that node, run the following as root, which moves data and keys away. Then join again:\n  "
+                        + ". To leave that cluster, or to replace that node, run the following command as root. It"
+                        + " moves the existing data and keys aside. Then join again:\n  "
                         + Installation.resetCommand());
     }
 
@@ -102,7 +103,8 @@ public final class JoinCommand implements Callable<Integer> {
             if (!status.synced() || !status.quorum()) {
                 throw new CommandFailed(
                         Exit.FAILED,
-                        "the server runs, but has not joined yet, and continues to try; see why with: awa status");
+                        "the server is running but has not joined the cluster yet, and keeps trying; see why with:"
+                                + " awa status");
             }
             shell.print(status.viewer() + " has joined; see the cluster with: awa status");
         }

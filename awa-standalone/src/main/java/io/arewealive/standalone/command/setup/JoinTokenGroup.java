@@ -56,7 +56,8 @@ public final class JoinTokenGroup extends Group {
 
         List<String> lines() {
             return List.of(
-                    "run this on each new server until " + expiry + "; anyone who knows it can join the cluster:",
+                    "run this command on each new server before " + expiry + "; anyone who has the token can join the"
+                            + " cluster:",
                     "  " + command());
         }
     }
@@ -85,7 +86,8 @@ public final class JoinTokenGroup extends Group {
             if (serverOptions().isSelectedByAddress()) {
                 throw new CommandFailed(
                         Exit.USAGE,
-                        "join tokens are files of the local server; run this command on its host, without --at");
+                        "join tokens are stored as files on the server; run this command on the server's host,"
+                                + " without --at");
             }
         }
     }

@@ -138,10 +138,11 @@ final class NewServerOptions {
         if (!Installation.startService()) {
             throw new CommandFailed(
                     Exit.FAILED,
-                    "the files are complete, but the service awa did not start; see why with: journalctl -u awa -n 20"
-                            + "\n(if this host replaces an offline node of the same name, use the option --replace of awa join)");
+                    "the files were written, but the service awa did not start; see why with: journalctl -u awa -n 20"
+                            + "\n(if this host replaces an offline node of the same name, use the option --replace of"
+                            + " awa join)");
         }
-        shell.print("started the service awa, which also starts after each boot");
+        shell.print("started the service awa, which will also start at boot");
         return true;
     }
 
@@ -155,7 +156,7 @@ final class NewServerOptions {
         } catch (IOException e) {
             throw new CommandFailed(
                     Exit.FAILED,
-                    "cannot write into " + Installation.DATA + " (" + e
+                    "cannot write to " + Installation.DATA + " (" + e
                             + "); run this command as root, or reinstall the package");
         }
     }

@@ -71,7 +71,8 @@ public final class NagiosGroup extends Group {
         protected int execute(Server server) {
             ClusterStatus status = server.status();
             if (hosts.isEmpty() && NagiosObjects.needsHosts(status)) {
-                shell().print("# The next deployment may end these addresses. Give a name that stays with --hosts.");
+                shell().print("# These addresses may change with the next deployment. Use --hosts to specify a stable"
+                        + " host name.");
             }
             var objects = NagiosObjects.of(status, hosts);
             shell().print(icinga ? objects.icinga() : objects.nagios());

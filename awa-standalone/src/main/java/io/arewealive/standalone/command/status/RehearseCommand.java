@@ -99,7 +99,7 @@ public final class RehearseCommand extends StatusQueryCommand {
                 meansNode
                         ? "no node has the name or id \"" + name + "\"; list all with: awa node list"
                         : "no " + (isZone ? "" : "node or ") + "zone has the name \"" + name
-                                + "\"; awa status shows the nodes, and the zones that they name in awa.node.zone");
+                                + "\"; awa status shows the nodes and their zones (awa.node.zone)");
     }
 
     /** The status predicts one successor. If that is lost, too, any remaining candidate may follow. */

@@ -99,7 +99,7 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
         BackgroundTask.await(here.response(), there);
         if (!here.response().isDone() && BackgroundTask.result(there).isLive()) {
             shell().say("awa: the server of " + serverOptions().dataDirectory(shell())
-                    + " has not responded yet; it may hang, check the end of its log");
+                    + " has not responded yet and may be hung; check the end of its log");
             return show(BackgroundTask.result(there));
         }
         try {
