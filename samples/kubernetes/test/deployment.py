@@ -37,7 +37,7 @@ def stop_waits_for_a_run() -> None:
     wait("a run has begun", lambda: sample.work("begin", start))
     with sample.undisturbed():
         sample.apply(f"delete pod {sample.work('begin')[-1].pod}")
-    assert sample.lines("the shutdown waits .* for the job export")
+    assert sample.lines("shutdown is waiting .* for the job export")
 
 
 def keep_busy(seconds: int) -> None:

@@ -29,8 +29,9 @@ final class Failures {
         if (failure instanceof InstanceNotFoundException) {
             return new RemoteAwaException(
                     Reason.NO_NODE,
-                    server + " does not provide the MBean for this (" + what + "): its node has ended, or it runs an"
-                            + " older version of AWA; then restart it, or use the awa command of its installation",
+                    server + " does not provide the MBean for this (" + what + "): its node has stopped, or it runs"
+                            + " an older version of AWA. If the version is older, restart the server, or use the awa"
+                            + " command of the server's installation",
                     failure);
         }
         Optional<RemoteAwaException> tls = tlsFailure(server, failure);
@@ -42,7 +43,7 @@ final class Failures {
                     ? new RemoteAwaException(Reason.NOT_REACHABLE, server + notReachable(failure), failure)
                     : new RemoteAwaException(
                             Reason.NO_ANSWER,
-                            "the connection to " + server + " broke (" + what + "): " + rootMessage(failure),
+                            "the connection to " + server + " was lost (" + what + "): " + rootMessage(failure),
                             failure);
         }
         if (failure instanceof RuntimeMBeanException wrapped) {

@@ -94,7 +94,7 @@ public final class RemoteDriver implements AutoCloseable {
                 work.run();
                 failed = false;
             } catch (RuntimeException | Error e) {
-                LOG.error("driver {}: unexpected exception, following its leadership is restarted", name, e);
+                LOG.error("driver {}: unexpected exception; the driver starts following its leadership again", name, e);
                 LockSupport.parkNanos(Duration.ofMillis(INITIAL_PAUSE_MILLIS).toNanos());
             }
         }
@@ -120,8 +120,8 @@ public final class RemoteDriver implements AutoCloseable {
                     if (!isFailureLogged && !isClosed()) {
                         isFailureLogged = true;
                         LOG.warn(
-                                "driver {} cannot reach its server, and is stopped no later than the end of the"
-                                        + " guaranteed leadership; retrying: {}",
+                                "driver {} cannot reach its server, and will be stopped before its leadership can"
+                                        + " expire; retrying: {}",
                                 name,
                                 e.toString());
                     }

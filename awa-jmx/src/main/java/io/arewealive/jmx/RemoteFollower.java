@@ -25,8 +25,8 @@ final class RemoteFollower implements EventFollower {
         }
         if (stream == EventStream.LOCAL && link.servers() > 1) {
             throw new IllegalArgumentException(
-                    "each node numbers its local events itself; connect to one server to follow them, or follow the"
-                            + " events of the cluster");
+                    "local events are numbered separately on each node; connect to a single server to follow them, or"
+                            + " follow the cluster events");
         }
         this.stream = stream;
         this.number = number;

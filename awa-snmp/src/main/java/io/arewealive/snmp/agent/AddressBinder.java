@@ -79,7 +79,7 @@ final class AddressBinder {
                         "the agent of " + node + " does not listen on " + first.getKey() + others + ", UDP port " + port
                                 + ": " + first.getValue().getMessage(),
                         isCausedByPort(first)
-                                ? "end the process that uses the port, or set awa.snmp.port to a free one"
+                                ? "stop the process that uses the port, or set awa.snmp.port to a free one"
                                 : "set awa.snmp.bind to an address of this machine, or assign this address to it; AWA"
                                         + " tries again every " + CHECK_INTERVAL.toSeconds() + " s"));
     }

@@ -91,7 +91,7 @@ public final class EngineFile {
                 }
             }
         } catch (IOException e) {
-            LOG.warn("{} cannot be written; the agent runs nevertheless: {}", directory.resolve(NAME), e.toString());
+            LOG.warn("{} cannot be written; the SNMP agent runs anyway: {}", directory.resolve(NAME), e.toString());
         }
     }
 

@@ -92,7 +92,7 @@ record Probes(Awa awa) {
         try {
             return awa.failover().isLeader(name) ? yes("held by this node") : no("not held by this node");
         } catch (IllegalArgumentException e) {
-            return Response.text(404, "not a valid name of a leadership");
+            return Response.text(404, "not a valid leadership name");
         }
     }
 

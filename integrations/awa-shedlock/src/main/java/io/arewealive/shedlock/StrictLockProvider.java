@@ -18,7 +18,7 @@ record StrictLockProvider(Failover failover) implements ExtensibleLockProvider {
                 failover.attemptLock(LockNames.of(configuration.getName()), AwaLock.leaseTime(configuration));
         if (attempt instanceof LockAttempt.Unavailable unavailable) {
             throw new LockException(
-                    "AWA cannot decide on the lock " + configuration.getName() + ": " + unavailable.message());
+                    "AWA cannot acquire or check the lock " + configuration.getName() + ": " + unavailable.message());
         }
         return attempt.acquired().map(lock -> new AwaLock(lock, configuration));
     }

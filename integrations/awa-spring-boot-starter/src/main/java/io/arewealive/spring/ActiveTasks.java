@@ -208,7 +208,7 @@ final class ActiveTasks {
     private void logWait(CompletableFuture<?> ended) {
         List<String> names = calls.names();
         if (!names.isEmpty()) {
-            LOG.info("the shutdown waits up to " + shutdownPhase(environment).toSeconds() + " s (" + SHUTDOWN_PHASE
+            LOG.info("shutdown is waiting up to " + shutdownPhase(environment).toSeconds() + " s (" + SHUTDOWN_PHASE
                     + ") for "
                     + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
                     + (names.size() > MAX_NAMED ? " and others" : "") + "; jobs are interrupted after "
@@ -235,8 +235,9 @@ final class ActiveTasks {
         String group = resolver.apply(task.annotation().balancingGroup());
         if (!group.isEmpty() && !groups.computeIfAbsent(name, unused -> group).equals(group)) {
             throw new IllegalStateException(
-                    task.description() + " has the balancing group " + group + ", but another method of the leadership "
-                            + name + " has " + groups.get(name) + "; use one of them");
+                    task.description() + " has the balancing group " + group + ", but another method of the"
+                            + " leadership " + name + " has " + groups.get(name) + "; use the same balancing group"
+                            + " for both");
         }
         Leadership leadership = leadership(name);
         Duration stopTimeout = phaseTimeout(environment);

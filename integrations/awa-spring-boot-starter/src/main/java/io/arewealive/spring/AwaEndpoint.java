@@ -67,7 +67,7 @@ class AwaEndpoint {
         try {
             return new WebEndpointResponse<>(Map.of(LOCKS, Documents.ofAll(LockStatus.COLUMNS, awa.locks(TIMEOUT))));
         } catch (ReadException e) {
-            return message(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, "the locks are unknown: " + e.getMessage());
+            return message(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, "cannot read the locks: " + e.getMessage());
         }
     }
 
@@ -79,7 +79,7 @@ class AwaEndpoint {
                 .findFirst()
                 .orElse(null);
         if (job == null) {
-            return notFound("there is no such job; use jobs/NAME with a name from the list jobs");
+            return notFound("there is no such job; use jobs/NAME with a name from the jobs list");
         }
         Map<String, @Nullable Object> document = Documents.of(JobStatus.COLUMNS, job);
         document.put("quorum", status.quorum());

@@ -32,7 +32,7 @@ final class AwaFailureAnalyzer implements FailureAnalyzer {
                         + " Without a database, list all instances in awa.join and set awa.bootstrap=seeds.";
             case PORT_IN_USE -> "Set awa.node.port to a free port.";
             case IN_USE -> "Give each instance on this host its own awa.node.name and data directory.";
-            case DATA_NOT_WRITABLE -> "Set awa.data to a directory that the application may write.";
+            case DATA_NOT_WRITABLE -> "Set awa.data to a directory that the application can write to.";
             case NOT_ALLOWED -> "Check awa.security.keystore and awa.security.keystore-password.";
             default -> "Resolve this problem, and start the application again.";
         };

@@ -20,7 +20,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
  */
 final class ChildContexts implements ApplicationListener<ApplicationContextEvent> {
     private static final String CAUSE = "its bean is in a child context, where AWA does not process annotations, so ";
-    private static final String REMEDY = "move the bean to the context of the application";
+    private static final String REMEDY = "move the bean to the main application context";
 
     private final Map<ApplicationContext, List<Problem>> byChild = new ConcurrentHashMap<>();
 

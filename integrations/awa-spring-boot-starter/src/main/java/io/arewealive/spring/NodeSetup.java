@@ -47,7 +47,7 @@ final class NodeSetup {
     }
 
     private static void warnOfMisspelling(String variable, String meant) {
-        LOG.warn("the environment variable " + variable + " is not a setting, so AWA ignores it; if you mean " + meant
+        LOG.warn("the environment variable " + variable + " is not a setting, so AWA ignores it; if you meant " + meant
                 + ", rename it");
     }
 
@@ -88,7 +88,7 @@ final class NodeSetup {
         try {
             Awa awa = builder.start();
             if (knowsAllSettings) {
-                LOG.warn("AWA continues in the cluster of its data directory without a database: " + ambiguity);
+                LOG.warn("AWA is using the cluster stored in its data directory, without a database: " + ambiguity);
             }
             return awa;
         } catch (StartException e) {
@@ -165,15 +165,15 @@ final class NodeSetup {
             if (clusterName().isEmpty() && !settings.containsKey("awa.cluster")) {
                 LOG.warn(APPLICATION_NAME
                         + " is not set, so all services without a name that use this database share one"
-                        + " cluster, with its jobs and locks; set it, or awa.cluster");
+                        + " cluster, including its jobs and locks; set that property or awa.cluster");
             } else if (!settings.containsKey("awa.cluster")
                     && environment
                             .getProperty(APPLICATION_NAME, "")
                             .codePoints()
                             .anyMatch(each -> each > Byte.MAX_VALUE)) {
-                LOG.warn("the cluster is named " + clusterName().orElseThrow() + ", without the characters of "
-                        + APPLICATION_NAME
-                        + " that are not ASCII; services whose names differ only in those share their jobs and locks,"
+                LOG.warn("the cluster is named " + clusterName().orElseThrow() + ", because non-ASCII characters in "
+                        + APPLICATION_NAME + " are dropped; services whose names differ only in those characters"
+                        + " share their jobs and locks,"
                         + " unless you set awa.cluster");
             }
         } else if (isOpen && launch != Launch.APPLICATION) {

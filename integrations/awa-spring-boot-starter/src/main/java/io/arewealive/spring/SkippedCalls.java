@@ -178,7 +178,7 @@ final class SkippedCalls {
             return unconfirmed().flatMap(now -> switch (now.execution()) {
                 case METHOD_MISSING ->
                     Optional.of(describe(
-                            now.leader() + " does not have it",
+                            now.leader() + " does not have this method",
                             "give its @LeaderOnly a name that only the instances with this method use"));
                 case NEVER ->
                     Optional.of(now)
@@ -192,7 +192,9 @@ final class SkippedCalls {
 
         private Problem describe(String cause, String remedy) {
             return TaskProblems.skipped(
-                    method, "its calls are left to the leader of " + leadership + ", but " + cause, remedy);
+                    method, "its calls are skipped here because they should run on the leader of " + leadership
+                            + ", but "
+                            + cause, remedy);
         }
     }
 }

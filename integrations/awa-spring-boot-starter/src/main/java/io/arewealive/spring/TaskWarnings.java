@@ -29,15 +29,15 @@ final class TaskWarnings {
         if (task.annotation().value().equals(AnnotationUtils.getDefaultValue(LeaderOnly.class))
                 && AnnotatedElementUtils.hasAnnotation(task.type(), Profile.class)) {
             LOG.warn(task.description()
-                    + " depends on a profile, so it never runs while an instance without that profile leads;"
-                    + " if there are such instances, give its leadership a name");
+                    + " depends on a profile, so it never runs while an instance without that profile is the leader;"
+                    + " if there are such instances, give the method its own leadership name");
         }
     }
 
     static void checkZone(TaskMethod<?> task, JobAttributes job, ZoneId local) {
         if (job.lacksZone() && !local.normalized().equals(ZoneOffset.UTC)) {
-            LOG.warn(task.description() + " has no zone, so its times are in UTC and not in " + local
-                    + " as with @Scheduled; set zone");
+            LOG.warn(task.description() + " has no zone, so its schedule uses UTC, whereas @Scheduled would use "
+                    + local + "; set the zone attribute");
         }
     }
 

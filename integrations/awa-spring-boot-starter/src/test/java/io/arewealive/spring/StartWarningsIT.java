@@ -91,7 +91,7 @@ class StartWarningsIT {
                     "spring.application.name=订单-service");
         }
 
-        for (String text : List.of("clean() is @Async", "give its leadership a name", "the cluster is named service")) {
+        for (String text : List.of("clean() is @Async", "its own leadership name", "the cluster is named service")) {
             assertTrue(output.getAll().contains(text), text);
         }
     }

@@ -133,7 +133,7 @@ class TaskProblemsIT {
         follower.getBean(Cleaner.class).clean();
 
         awaitProblems(awa, "warning task-skipped method Cleaner.clean");
-        assertTrue(problems(awa).get(0).message().contains("web-1 does not have it"), problems(awa)::toString);
+        assertTrue(problems(awa).get(0).message().contains("web-1 does not have this method"), problems(awa)::toString);
         leader.getBean(Awa.class).failover().leadership("application").close();
         awaitProblems(awa);
     }

@@ -148,7 +148,7 @@ final class HttpPort {
         return new StartException(
                 Reason.INCOMPLETE,
                 "awa.http.port: " + address + " cannot be opened (" + message
-                        + "); configure another port, from 1024 for ordinary users",
+                        + "); configure another port (1024 or higher for unprivileged users)",
                 e);
     }
 }
