@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import java.util.concurrent.TimeUnit;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.security.InitException.Reason;
@@ -399,7 +400,7 @@ public final class ClusterKeys {
     }
 
     private static String versionOf(Path file) throws IOException {
-        return Files.getLastModifiedTime(file) + " " + Files.size(file) + " "
-                + Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " " + attributes.fileKey();
     }
 }

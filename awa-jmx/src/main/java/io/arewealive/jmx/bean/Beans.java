@@ -39,6 +39,7 @@ public final class Beans implements AutoCloseable {
     private final AwaListener listener = this::onEvent;
     private final RepeatedTask updateTask;
     private BeanNames names;
+    private ObjectName healthName;
     private boolean registered;
     private boolean closed;
     private String lastFailure = "";
@@ -47,6 +48,7 @@ public final class Beans implements AutoCloseable {
         var latestStatus = new LatestStatus(awa);
         this.awa = awa;
         this.names = currentNames();
+        this.healthName = names.ofHealth();
         this.registry = new RegisteredBeans(server);
         this.nodeBeans = new NodeBeans(awa.nodes(), latestStatus, registry, maxNodeBeans);
         this.clusterBean = ClusterBean.of(awa, latestStatus, nodeBeans::nodesWithoutBean);
@@ -93,7 +95,7 @@ public final class Beans implements AutoCloseable {
 
     private synchronized void updateUnlessClosed() {
         // Names change only with the table, and reading them assembles a status.
-        if (!closed && !(nodeBeans.isCurrent() && registry.exists(names.ofHealth()))) {
+        if (!closed && !(nodeBeans.isCurrent() && registry.exists(healthName))) {
             tryUpdate();
         }
     }
@@ -134,7 +136,7 @@ public final class Beans implements AutoCloseable {
         if (!registered) {
             register();
         }
-        registry.addIfAbsent(names.ofHealth(), healthBean);
+        registry.addIfAbsent(healthName, healthBean);
         nodeBeans.update(names);
     }
 
@@ -146,6 +148,7 @@ public final class Beans implements AutoCloseable {
             nodeBeans.reset();
             registered = false;
             names = current;
+            healthName = names.ofHealth();
         }
     }
 

@@ -1,11 +1,13 @@
 package io.arewealive.spring;
 
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Condition;
 import io.arewealive.Awa;
 import io.arewealive.http.StatusHandler;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -16,16 +18,14 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Mounts the status page, the health checks and the metrics at {@code awa.http.path}, if that is set. */
 @Configuration(proxyBeanMethods = false)
-@Conditional(IfEnabled.class)
+@Conditional({IfEnabled.class, HttpConfiguration.IfPathIsSet.class})
 class HttpConfiguration {
 
     private static final String PATH = "awa.http.path";
     private static final String ENABLED = "awa.http.enabled";
-    private static final String IS_WANTED = "'${" + PATH + ":}' != '' and ${" + ENABLED + ":true}";
     private static final String SERVLET_API = "jakarta.servlet.http.HttpServlet";
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnExpression(IS_WANTED)
     @ConditionalOnClass(name = SERVLET_API)
     static class WithServlets {
 
@@ -37,13 +37,21 @@ class HttpConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnExpression(IS_WANTED)
     @ConditionalOnMissingClass(SERVLET_API)
     static class WithoutServlets {
 
         WithoutServlets() {
             LogFactory.getLog(HttpConfiguration.class)
                     .warn(PATH + " has no effect without a servlet container; set awa.http.port instead");
+        }
+    }
+
+    static final class IfPathIsSet implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            return !environment.getProperty(PATH, "").isEmpty() && environment.getProperty(ENABLED, Boolean.class, true);
         }
     }
 }
