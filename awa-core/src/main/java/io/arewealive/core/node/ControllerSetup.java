@@ -1,0 +1,193 @@
+package io.arewealive.core.node;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.consensus.step.MessageCodec;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.network.Channel;
+import io.arewealive.core.network.HostChannels;
+import io.arewealive.core.network.requests.NodeRequests;
+import io.arewealive.core.node.api.CommandSubmitter;
+import io.arewealive.core.node.api.CoreEvents;
+import io.arewealive.core.node.api.CoreSettings;
+import io.arewealive.core.node.api.EffectiveSettings;
+import io.arewealive.core.node.api.StatusAssembler;
+import io.arewealive.core.node.settings.IgnoredSettings;
+import io.arewealive.core.node.settings.LeaseTimes;
+import io.arewealive.core.node.settings.SettingsAdoption;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.ProgramRunner;
+import io.arewealive.core.process.guard.CrashNotifier;
+import io.arewealive.core.runtime.publish.SnapshotHolder;
+import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.ExecSettings;
+import io.arewealive.core.storage.log.DataDirectory;
+import io.arewealive.core.storage.pool.ConnectionLimit;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** Connects the controllers and the alerts to the loop of a node. */
+final class ControllerSetup {
+
+    private final NodeEnvironment env;
+    private final AwaConfig config;
+    private final Threads threads;
+    private final NodeRuntime running;
+    private final CommandSubmitter commands;
+    private final ControllerContext context;
+    private final CoreEvents events;
+    private final NodeRequests requests;
+    private final Controllers.Resources resources;
+    private final NodeAlerts alerts;
+    private final Controllers controllers;
+    private final ConnectionLimit limit;
+    private final EffectiveSettings settings;
+
+    ControllerSetup(NodeEnvironment env, NodeResources opened, NodeRuntime running) {
+        this.env = env;
+        this.config = env.config();
+        this.threads = env.threads();
+        this.running = running;
+        DataDirectory data = opened.data();
+        SnapshotHolder snapshots = running.snapshots();
+        StatusAssembler statusAssembler = running.status();
+
+        LongSupplier nanos = env.nanos();
+        this.commands = new CommandSubmitter(env.calls(), env.wording());
+        Optional<CrashNotifier> guard = guard();
+        var exec = new NodeExec(
+                threads, ExecSettings.of(config), env.closeSequence().add(new ProgramRunner(threads, nanos)), env.wallClock());
+        this.context = new ControllerContext(
+                data.identity().incarnation(),
+                snapshots::latest,
+                running.records(),
+                commands.by(LeadershipController.author(env.name()))::submit,
+                guard,
+                nanos,
+                env.wallClock()::instant);
+        this.events = new CoreEvents(snapshots, running.bus(), running.store());
+        this.requests = createRequests(data, opened.channel());
+        this.resources = new Controllers.Resources(
+                exec,
+                events,
+                requests,
+                statusAssembler::status,
+                data.path(),
+                env.calls().startup(),
+                new LeaseTimes(config),
+                env.cpuLimit());
+        // Closed after the controllers, whose stop can fail, and before the node leaves.
+        var alertFile = env.closeSequence().add(new DataDirectoryAlertFile(threads, data));
+        this.alerts = env.closeSequence().add(new NodeAlerts(threads, config, context, statusAssembler::forAlerts, alertFile));
+        running.setHasReceivers(alerts::hasReceivers);
+        this.controllers = new Controllers(threads, config, env.closeSequence(), context, resources);
+        opened.setDependence(() -> DatabaseDependence.of(
+                snapshots.latest(),
+                config.start().discovery().quorum(),
+                controllers.failover().hasWork()));
+        this.limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
+        statusAssembler.setLocalProblems(() -> Stream.of(
+                        controllers.problems().stream(),
+                        opened.storage().problems(),
+                        limit.problem().stream(),
+                        alerts.problems().stream())
+                .flatMap(Function.identity())
+                .toList());
+        statusAssembler.setSources(
+                controllers.failover().leaderships()::drivers,
+                controllers.failover().jobs()::conflicts);
+        this.settings = new EffectiveSettings(config.withPort(opened.channel().port()), snapshots);
+    }
+
+    Controllers controllers() {
+        return controllers;
+    }
+
+    ControllerContext context() {
+        return context;
+    }
+
+    Controllers.Resources resources() {
+        return resources;
+    }
+
+    CoreEvents events() {
+        return events;
+    }
+
+    NodeRequests requests() {
+        return requests;
+    }
+
+    CommandSubmitter commands() {
+        return commands;
+    }
+
+    EffectiveSettings settings() {
+        return settings;
+    }
+
+    NodeAlerts alerts() {
+        return alerts;
+    }
+
+    void followSnapshots() {
+        SnapshotHolder snapshots = running.snapshots();
+        var adoption = env.closeSequence().add(new SettingsAdoption(
+                threads,
+                config,
+                resources.leases(),
+                snapshots,
+                requests,
+                new CoreSettings(settings, commands.by(LeadershipController.author(env.name())))));
+        var ignored = new IgnoredSettings(config, resources.leases());
+        var idleLog = new IdleLog(running.status()::status);
+        running.onSnapshot(() -> {
+            controllers.snapshotChanged();
+            controllers.isolated("the comparison of settings", adoption::snapshotChanged);
+            controllers.isolated(
+                    "the warning of ignored settings", () -> ignored.update(snapshots.latest(), threads.nowNanos()));
+            controllers.isolated("the check of the pool", limit::update);
+            controllers.isolated("the delivery of events", alerts::snapshotChanged);
+            boolean canWork =
+                    snapshots.latest().joined() && snapshots.latest().status().quorum();
+            controllers.isolated(
+                    "the warning of an idle node",
+                    () -> idleLog.update(
+                            !canWork
+                                    && !env.plan().standalone()
+                                    && controllers.failover().hasWork(),
+                            threads.nowNanos()));
+            if (snapshots.latest().joined()) {
+                running.store().openNow();
+            }
+        });
+    }
+
+    private NodeRequests createRequests(DataDirectory data, Channel channel) {
+        SnapshotHolder snapshots = running.snapshots();
+        var created = env.closeSequence().add(new NodeRequests(
+                threads,
+                () -> snapshots.latest().status(), // only the list of nodes is used
+                (to, message) -> channel.send(to, MessageCodec.encode(message))));
+        env.receiver().setRequestListener((from, sender, message) -> {
+            // An instance with a copy of the database has the id of the cluster, too.
+            boolean isMember = !running.hasDiscovery()
+                    || snapshots.latest().table().nodes().stream()
+                            .anyMatch(node -> node.id().equals(from));
+            if (isMember && data.identity().clusterId().equals(Optional.of(sender))) {
+                created.received(from, message);
+            }
+        });
+        return created;
+    }
+
+    /** Creates the crash notifier, unless the node uses a channel of the host application, over which it could not be reached. */
+    private Optional<CrashNotifier> guard() {
+        return env.isOn("awa.guard") && HostChannels.of(env.plan()).isEmpty()
+                ? Optional.of(env.closeSequence().add(new CrashNotifier(threads)))
+                : Optional.empty();
+    }
+}
