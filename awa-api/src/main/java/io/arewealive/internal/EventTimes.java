@@ -1,14 +1,14 @@
 package io.arewealive.internal;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Comparator;
-import java.time.Duration;
 import io.arewealive.event.Event;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads times from the details of events. Stored events never change, and one key has different meanings in different events. */
 public final class EventTimes {

@@ -36,9 +36,8 @@ public final class WorkNames {
     /** The same for a lock, whose name often contains the key of an entity. */
     public static String requireOfLock(String name) {
         if (!isOfLock(Objects.requireNonNull(name, "name"))) {
-            throw new IllegalArgumentException(
-                    "\"" + name + "\" is not a valid lock name: use 1 to " + MAX_LOCK_BYTES
-                            + " bytes without '/', spaces and control characters, not beginning with '-', and not '.' or '..'");
+            throw new IllegalArgumentException("\"" + name + "\" is not a valid lock name: use 1 to " + MAX_LOCK_BYTES
+                    + " bytes without '/', spaces and control characters, not beginning with '-', and not '.' or '..'");
         }
         return name;
     }

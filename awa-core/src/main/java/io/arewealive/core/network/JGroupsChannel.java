@@ -84,8 +84,8 @@ public final class JGroupsChannel implements Channel {
     public static JGroupsChannel create(ChannelOptions options, RandomGenerator random, Threads threads) {
         options.hostChannel().ifPresent(channel -> {
             if (!(channel instanceof JChannel)) {
-                throw new IllegalArgumentException(
-                        "the application's channel is a " + channel.getClass().getName() + ", not an org.jgroups.JChannel");
+                throw new IllegalArgumentException("the application's channel is a "
+                        + channel.getClass().getName() + ", not an org.jgroups.JChannel");
             }
         });
         List<PeerAddress> peers =

@@ -58,7 +58,10 @@ final class ControllerSetup {
         this.commands = new CommandSubmitter(env.calls(), env.wording());
         Optional<CrashNotifier> guard = guard();
         var exec = new NodeExec(
-                threads, ExecSettings.of(config), env.closeSequence().add(new ProgramRunner(threads, nanos)), env.wallClock());
+                threads,
+                ExecSettings.of(config),
+                env.closeSequence().add(new ProgramRunner(threads, nanos)),
+                env.wallClock());
         this.context = new ControllerContext(
                 data.identity().incarnation(),
                 snapshots::latest,
@@ -80,7 +83,8 @@ final class ControllerSetup {
                 env.cpuLimit());
         // Closed after the controllers, whose stop can fail, and before the node leaves.
         var alertFile = env.closeSequence().add(new DataDirectoryAlertFile(threads, data));
-        this.alerts = env.closeSequence().add(new NodeAlerts(threads, config, context, statusAssembler::forAlerts, alertFile));
+        this.alerts = env.closeSequence()
+                .add(new NodeAlerts(threads, config, context, statusAssembler::forAlerts, alertFile));
         running.setHasReceivers(alerts::hasReceivers);
         this.controllers = new Controllers(threads, config, env.closeSequence(), context, resources);
         opened.setDependence(() -> DatabaseDependence.of(
@@ -135,13 +139,14 @@ final class ControllerSetup {
 
     void followSnapshots() {
         SnapshotHolder snapshots = running.snapshots();
-        var adoption = env.closeSequence().add(new SettingsAdoption(
-                threads,
-                config,
-                resources.leases(),
-                snapshots,
-                requests,
-                new CoreSettings(settings, commands.by(LeadershipController.author(env.name())))));
+        var adoption = env.closeSequence()
+                .add(new SettingsAdoption(
+                        threads,
+                        config,
+                        resources.leases(),
+                        snapshots,
+                        requests,
+                        new CoreSettings(settings, commands.by(LeadershipController.author(env.name())))));
         var ignored = new IgnoredSettings(config, resources.leases());
         var idleLog = new IdleLog(running.status()::status);
         running.onSnapshot(() -> {
@@ -168,10 +173,11 @@ final class ControllerSetup {
 
     private NodeRequests createRequests(DataDirectory data, Channel channel) {
         SnapshotHolder snapshots = running.snapshots();
-        var created = env.closeSequence().add(new NodeRequests(
-                threads,
-                () -> snapshots.latest().status(), // only the list of nodes is used
-                (to, message) -> channel.send(to, MessageCodec.encode(message))));
+        var created = env.closeSequence()
+                .add(new NodeRequests(
+                        threads,
+                        () -> snapshots.latest().status(), // only the list of nodes is used
+                        (to, message) -> channel.send(to, MessageCodec.encode(message))));
         env.receiver().setRequestListener((from, sender, message) -> {
             // An instance with a copy of the database has the id of the cluster, too.
             boolean isMember = !running.hasDiscovery()

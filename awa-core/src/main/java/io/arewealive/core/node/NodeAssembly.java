@@ -160,7 +160,9 @@ final class NodeAssembly {
                         controllers.checks(),
                         active.context()::clusterTime,
                         new CoreKeyOperations(
-                                config.identity().cluster(), keyRenewal(opened, requests, snapshots), controllers.failover()),
+                                config.identity().cluster(),
+                                keyRenewal(opened, requests, snapshots),
+                                controllers.failover()),
                         active.alerts()::test));
         HostReport.answer(requests);
         return new CoreAwa(
@@ -185,14 +187,18 @@ final class NodeAssembly {
         DataDirectory data = opened.data();
         Channel channel = opened.channel();
         ManagementInterfaces managementInterfaces = running.interfaces();
-        env.plan().resource(TestHooks.class)
-                .ifPresent(hooks -> hooks.attach(
-                        running.loop(), running::loopFailed, controllers.failover()));
+        env.plan()
+                .resource(TestHooks.class)
+                .ifPresent(hooks -> hooks.attach(running.loop(), running::loopFailed, controllers.failover()));
         controllers.start(markerDirectory(data), data.identity().starts());
         env.receiver().onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
         env.closeSequence().add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(
-                awa, config, env.plan(), opened.keys().map(present -> present::serverWithoutClientKey), active.alerts()::add);
+                awa,
+                config,
+                env.plan(),
+                opened.keys().map(present -> present::serverWithoutClientKey),
+                active.alerts()::add);
         watchSharedSettings(running);
         active.alerts().start();
         env.closeSequence().add(controllers.failover()::finishWork); // while runs can still use the whole node
@@ -220,8 +226,11 @@ final class NodeAssembly {
 
     private void watchSharedSettings(NodeRuntime running) {
         var shared = new SharedSettings(config);
-        var watch = env.closeSequence().add(new SharedSettingsWatch(
-                threads, () -> running.snapshots().latest().settings(), cluster -> running.interfaces().reconfigure(shared, cluster)));
+        var watch = env.closeSequence()
+                .add(new SharedSettingsWatch(
+                        threads,
+                        () -> running.snapshots().latest().settings(),
+                        cluster -> running.interfaces().reconfigure(shared, cluster)));
         running.onSnapshot(watch::check);
         watch.check();
     }
@@ -230,7 +239,8 @@ final class NodeAssembly {
         Supplier<List<String>> nodes = () -> snapshots.latest().status().nodes().stream()
                 .map(NodeStatus::name)
                 .toList();
-        return opened.keys().filter(unused -> !config.start().discovery().keysInDatabase())
+        return opened.keys()
+                .filter(unused -> !config.start().discovery().keysInDatabase())
                 .map(present -> new KeyRenewal(present, requests, nodes));
     }
 

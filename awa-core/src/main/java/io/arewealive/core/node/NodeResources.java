@@ -60,8 +60,9 @@ final class NodeResources {
         this.threads = env.threads();
         var keySource = new KeySource(config, env.wallClock());
         Optional<ClusterKeys> fileKeys = keySource.openFile();
-        this.storage = env.closeSequence().add(
-                new Storage(config, env.plan(), env.wallClock(), threads, () -> needsDatabase, () -> dependence.get()));
+        this.storage = env.closeSequence()
+                .add(new Storage(
+                        config, env.plan(), env.wallClock(), threads, () -> needsDatabase, () -> dependence.get()));
         if (config.place().directory().map(DataDirectory::isNew).orElse(true)) {
             HeapCheck.ofProcess().requireRoomFor(config, env.wording());
         }
@@ -71,13 +72,17 @@ final class NodeResources {
                 .ifPresent(unused -> StartMode.requireStartMode(env.plan(), config, env.wording()));
         this.data = new DataOpener(config, replacements.disks())
                 .open(storage.discoveryTable()
-                        .map(table -> new DatabaseCheck(threads, config, table, env.plan().failFast())));
+                        .map(table -> new DatabaseCheck(
+                                threads, config, table, env.plan().failFast())));
         env.closeSequence().add(this::releaseWhenClosed);
         this.keys = config.start().discovery().keysInDatabase()
                 ? storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), env.closeSequence()))
                 : fileKeys;
-        this.machineSetup =
-                new MachineSetup(config, keys.isPresent(), HostChannels.of(env.plan()).isPresent(), env.wording().style());
+        this.machineSetup = new MachineSetup(
+                config,
+                keys.isPresent(),
+                HostChannels.of(env.plan()).isPresent(),
+                env.wording().style());
         this.log = data.openLog(LogOptions.standard(), env.nanos());
         this.startMode = new StartMode(env.plan(), config, data, env.nanos(), env.wallClock()::millis);
         this.cluster = startMode.cluster(env.wording());
@@ -162,7 +167,8 @@ final class NodeResources {
                 ChannelOptions.Transport.TCP,
                 HostChannels.of(env.plan()),
                 keys);
-        JGroupsChannel opened = JGroupsChannel.create(replacements.channelOptions().apply(options), env.random(), threads);
+        JGroupsChannel opened =
+                JGroupsChannel.create(replacements.channelOptions().apply(options), env.random(), threads);
         replacements.onChannel().accept(data.identity().node(), opened);
         env.plan().resource(TestHooks.class).ifPresent(hooks -> hooks.attach(threads, opened));
         if (env.isOn("awa.jmx.jgroups") && env.isOn("awa.jmx.enabled")) {

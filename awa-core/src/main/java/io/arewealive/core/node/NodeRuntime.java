@@ -41,8 +41,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /** Creates the state machine of a node, the loop that runs it, and the threads that execute its effects. */
 final class NodeRuntime {
@@ -85,7 +85,9 @@ final class NodeRuntime {
         Channel channel = opened.channel();
         Optional<UUID> cluster = opened.cluster();
         Node self = opened.machineSetup().self(data.identity().node(), channel.port());
-        env.lifecycle().starting(new FirstJoin(data.identity().clusterId().isPresent(), env.nanos().getAsLong()));
+        env.lifecycle()
+                .starting(new FirstJoin(
+                        data.identity().clusterId().isPresent(), env.nanos().getAsLong()));
         RecoveredState recovered = cluster.isPresent() ? opened.log().recovered() : RecoveredState.empty();
         var machine = new NodeMachine(
                         opened.machineSetup().setup(self, data, () -> hasReceivers.getAsBoolean()),
@@ -96,24 +98,42 @@ final class NodeRuntime {
                 .inEpoch(data.identity().epoch())
                 .withLeaseChoice(opened.machineSetup().leaseChoice(env.cpuLimit()));
         Optional<TieBreakerCaller> tieBreaker = storage.tieBreaker()
-                .map(place -> env.closeSequence().add(new TieBreakerCaller(
-                        threads, place, new TieBreakerMemory(data), env.mailbox(), config::masked, env.nanos())));
+                .map(place -> env.closeSequence()
+                        .add(new TieBreakerCaller(
+                                threads,
+                                place,
+                                new TieBreakerMemory(data),
+                                env.mailbox(),
+                                config::masked,
+                                env.nanos())));
         tieBreaker.ifPresent(given -> machine.withTieBreaker());
         Optional<DiscoveryCaller> discovery = storage.discoveryTable().map(table -> openDiscovery(table, data));
 
         this.knownNodesWriter = data.path()
-                .map(directory -> env.closeSequence().add(new KnownNodesWriter(
-                        threads, directory, () -> data.identity().clusterId())));
+                .map(directory -> env.closeSequence()
+                        .add(new KnownNodesWriter(
+                                threads, directory, () -> data.identity().clusterId())));
         this.snapshots = new SnapshotHolder(
-                FallbackStatus.initial(config.identity().cluster(), self, opened.machineSetup().security(), env.wallClock().instant()),
+                FallbackStatus.initial(
+                        config.identity().cluster(),
+                        self,
+                        opened.machineSetup().security(),
+                        env.wallClock().instant()),
                 env.nanos(),
                 this::published);
         this.records = new ReplicatedRecords(() -> snapshots.latest().keys().view(), history);
-        this.status = new StatusAssembler(snapshots, records, threads, env.wallClock()::instant, env.wording().style());
-        env.receiver().setStatusSupplier(() -> Optional.of(status.status())
-                .filter(current -> !current.nodes().isEmpty())
-                .map(StatusCodec::encode));
-        this.bus = env.closeSequence().add(new EventBus(threads, config.retention().listenerQueue()));
+        this.status = new StatusAssembler(
+                snapshots,
+                records,
+                threads,
+                env.wallClock()::instant,
+                env.wording().style());
+        env.receiver()
+                .setStatusSupplier(() -> Optional.of(status.status())
+                        .filter(current -> !current.nodes().isEmpty())
+                        .map(StatusCodec::encode));
+        this.bus =
+                env.closeSequence().add(new EventBus(threads, config.retention().listenerQueue()));
         this.store = new StoreWriter(
                 threads,
                 storage.openStore(data),
@@ -145,15 +165,19 @@ final class NodeRuntime {
                 reachabilityCheck,
                 ask -> tieBreaker.ifPresent(given -> given.ask(ask)),
                 query -> discovery.ifPresent(given -> given.ask(query)));
-        this.loop = env.closeSequence().add(new NodeLoop(
-                threads, machine, env.mailbox(), dispatcher, env::now, this::loopFailed));
+        this.loop = env.closeSequence()
+                .add(new NodeLoop(threads, machine, env.mailbox(), dispatcher, env::now, this::loopFailed));
         this.interfaces = env.closeSequence().add(new ManagementInterfaces(status, threads, env.wallClock()));
         env.closeSequence().add(channel);
         env.closeSequence().add(env.calls()::close);
         Duration leaveTimeout = GracefulLeave.timeout(
                 discovery.map(any -> config.start().discovery().quorum()));
-        env.closeSequence().add(() -> env.calls().tryAsk(
-                Effect.LeaveDone.class, leaveTimeout, token -> new Input.Leave(token, leaveTimeout.toNanos())));
+        env.closeSequence()
+                .add(() -> env.calls()
+                        .tryAsk(
+                                Effect.LeaveDone.class,
+                                leaveTimeout,
+                                token -> new Input.Leave(token, leaveTimeout.toNanos())));
     }
 
     void start() {
@@ -217,7 +241,8 @@ final class NodeRuntime {
 
     /** Measures the clock lag while the other nodes are still known, so that the discovery table gets the time of the stop in cluster time. */
     void measureClockLag() {
-        clockLagMillis = Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status()));
+        clockLagMillis =
+                Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status()));
     }
 
     /**
@@ -238,11 +263,14 @@ final class NodeRuntime {
     }
 
     private DiscoveryCaller openDiscovery(DiscoveryTable table, DataDirectory data) {
-        var caller = env.closeSequence().add(new DiscoveryCaller(threads, table, env.mailbox(), config::masked, env.nanos()));
+        var caller = env.closeSequence()
+                .add(new DiscoveryCaller(threads, table, env.mailbox(), config::masked, env.nanos()));
         if (config.identity().lifetime() == Lifetime.EPHEMERAL) {
-            env.closeSequence().add(() -> caller.deregister(
-                    data.identity().node(),
-                    Optional.of(env.wallClock().instant().plusMillis(clockLagMillis)).filter(now -> env.lifecycle().hasJoined())));
+            env.closeSequence()
+                    .add(() -> caller.deregister(
+                            data.identity().node(),
+                            Optional.of(env.wallClock().instant().plusMillis(clockLagMillis))
+                                    .filter(now -> env.lifecycle().hasJoined())));
         } else {
             env.closeSequence().add(() -> caller.resign(data.identity().node()));
         }
@@ -261,10 +289,13 @@ final class NodeRuntime {
     }
 
     private void updateKeyExpiry() {
-        opened.keys().map(ClusterKeys::expiry).filter(end -> !end.equals(keyExpiry)).ifPresent(end -> {
-            keyExpiry = end;
-            env.mailbox().result(new Input.KeysValidUntil(end.toEpochMilli()));
-        });
+        opened.keys()
+                .map(ClusterKeys::expiry)
+                .filter(end -> !end.equals(keyExpiry))
+                .ifPresent(end -> {
+                    keyExpiry = end;
+                    env.mailbox().result(new Input.KeysValidUntil(end.toEpochMilli()));
+                });
     }
 
     private static Bytes chunk(Epoch epoch, RaftEffect.SendSnapshotChunk wanted, long total, Bytes data) {

@@ -31,7 +31,8 @@ public final class ScriptForm {
         }
         int end = beginning.indexOf('\n');
         if (beginning.startsWith("#!") && end > 0 && beginning.charAt(end - 1) == '\r') {
-            throw new IOException(program + " has Windows line endings (CRLF); convert them with: sed -i 's/\\r$//' " + program);
+            throw new IOException(
+                    program + " has Windows line endings (CRLF); convert them with: sed -i 's/\\r$//' " + program);
         }
     }
 

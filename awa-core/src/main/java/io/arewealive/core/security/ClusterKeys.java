@@ -1,6 +1,5 @@
 package io.arewealive.core.security;
 
-import java.util.concurrent.TimeUnit;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.security.InitException.Reason;
@@ -23,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -401,6 +401,7 @@ public final class ClusterKeys {
 
     private static String versionOf(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " " + attributes.fileKey();
+        return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " "
+                + attributes.fileKey();
     }
 }

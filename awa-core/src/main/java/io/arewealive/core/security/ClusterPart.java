@@ -113,7 +113,8 @@ final class ClusterPart {
             if (files.size() > MAX_FILES) {
                 throw new InitException(
                         Reason.BAD_INPUT,
-                        directory + " contains more than " + MAX_FILES + " files named cluster.*; move the unneeded files to another directory");
+                        directory + " contains more than " + MAX_FILES
+                                + " files named cluster.*; move the unneeded files to another directory");
             }
             return files;
         } catch (IOException e) {

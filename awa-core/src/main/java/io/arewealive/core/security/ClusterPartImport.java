@@ -48,7 +48,8 @@ final class ClusterPartImport {
             throw new InitException(
                     Reason.REFUSED,
                     source.file(ClusterPart.PASSWORD) + " contains a different password from "
-                            + target.file(ClusterPart.PASSWORD) + "; to replace both, first move cluster.* out of the directory");
+                            + target.file(ClusterPart.PASSWORD)
+                            + "; to replace both, first move cluster.* out of the directory");
         }
         List<String> report = new ArrayList<>();
         if (!target.equalsIn(source, ClusterPart.KEYS)) {

@@ -100,7 +100,8 @@ public final class KeyRenewal {
         List<String> online = requests.online();
         remaining.stream()
                 .filter(node -> !online.contains(node))
-                .forEach(node -> problems.put(node, "it is not online; start it, or delete it from the cluster if it is permanently gone"));
+                .forEach(node -> problems.put(
+                        node, "it is not online; start it, or delete it from the cluster if it is permanently gone"));
         if (problems.isEmpty()) {
             for (int attempt = 1; attempt <= ATTEMPTS && !remaining.isEmpty(); attempt++) {
                 remaining = ask(remaining, request, problems);

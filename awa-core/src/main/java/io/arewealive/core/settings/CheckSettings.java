@@ -75,7 +75,8 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
                         .warn(
                                 CheckKeys.ROOTS.name(),
                                 values.origin(CheckKeys.ROOTS),
-                                "the root directory " + root + " does not currently exist, so checks find no files there");
+                                "the root directory " + root
+                                        + " does not currently exist, so checks find no files there");
             }
         }
         for (Path file : files) {

@@ -33,8 +33,8 @@ public final class ClusterSettings {
             return Optional.of(new ConfigProblem(key, Origins.CLUSTER, message).toString());
         }
         if (!spec.get().clusterWide()) {
-            return Optional.of(key
-                    + " is a per-node setting; set it in the configuration file of the node and restart the node");
+            return Optional.of(
+                    key + " is a per-node setting; set it in the configuration file of the node and restart the node");
         }
         Map<String, String> next = new TreeMap<>(current);
         next.put(key, value);

@@ -74,8 +74,8 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
                         .collect(Collectors.toMap(
                                 provider -> provider.get().kind(), provider -> provider, (a, b) -> a, TreeMap::new));
         if (!providers.containsKey(kind)) {
-            throw new IllegalArgumentException("there is no driver of the kind \"" + kind + "\"; the available kinds are "
-                    + String.join(", ", providers.keySet()) + " on this class path");
+            throw new IllegalArgumentException("there is no driver of the kind \"" + kind
+                    + "\"; the available kinds are " + String.join(", ", providers.keySet()) + " on this class path");
         }
         return providers.get(kind).get().create(settings);
     }

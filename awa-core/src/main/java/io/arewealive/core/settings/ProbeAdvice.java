@@ -19,8 +19,8 @@ public final class ProbeAdvice {
         for (String part : List.of("min", FormerNames.formerPart("min"))) {
             settings.find(part)
                     .filter(text -> OF_BYTES.contains(type) && text.matches("0*([1-9]\\d?|100)"))
-                    .ifPresent(text ->
-                            warnings.put(part, text + " means " + text + " bytes; for a percentage, write " + text + "%"));
+                    .ifPresent(text -> warnings.put(
+                            part, text + " means " + text + " bytes; for a percentage, write " + text + "%"));
         }
         return warnings;
     }
@@ -31,8 +31,8 @@ public final class ProbeAdvice {
         for (String part : List.of("expect", "send", "check")) {
             settings.find(part)
                     .filter(text -> text.matches("\"[^\"]*\"|'[^']*'"))
-                    .ifPresent(text ->
-                            warnings.put(part, "the quotes are part of the value; remove them unless that is intended"));
+                    .ifPresent(text -> warnings.put(
+                            part, "the quotes are part of the value; remove them unless that is intended"));
             settings.find(part)
                     .filter(text -> text.contains(" # "))
                     .ifPresent(text -> warnings.put(

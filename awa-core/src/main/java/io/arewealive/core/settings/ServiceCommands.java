@@ -161,8 +161,9 @@ public record ServiceCommands(ServiceSettings service) {
                     .findFirst()
                     .ifPresent(action -> warn.accept(
                             action,
-                            "while the node on " + service.host() + " is offline, any node with this command runs it; set "
-                                    + service.prefix() + "commands to local, or to anywhere if the command works from any host"));
+                            "while the node on " + service.host()
+                                    + " is offline, any node with this command runs it; set " + service.prefix()
+                                    + "commands to local, or to anywhere if the command works from any host"));
         }
     }
 }

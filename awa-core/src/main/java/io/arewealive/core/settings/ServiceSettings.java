@@ -86,8 +86,8 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     public static ServiceSettings forAllNodes(String name, Map<String, String> said) {
         Node.requireName(name);
         if (List.of("all", "local").contains(name)) {
-            throw new IllegalArgumentException(
-                    "a service cannot have the name " + name + ": the name is reserved, because commands use it to select several services");
+            throw new IllegalArgumentException("a service cannot have the name " + name
+                    + ": the name is reserved, because commands use it to select several services");
         }
         said.forEach((part, text) -> {
             String key = ServiceKeys.SERVICES + name + "." + part;
@@ -215,8 +215,8 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     private static Probe probe(PartSettings settings, Map<String, ProbeProvider> providers) {
         String kind = settings.require("probe");
         if (!providers.containsKey(kind)) {
-            throw new IllegalArgumentException("there is no probe of the kind \"" + kind + "\"; the available kinds are "
-                    + String.join(", ", providers.keySet()) + " on this class path");
+            throw new IllegalArgumentException("there is no probe of the kind \"" + kind
+                    + "\"; the available kinds are " + String.join(", ", providers.keySet()) + " on this class path");
         }
         return providers.get(kind).create(settings);
     }

@@ -78,7 +78,8 @@ class HostChannelIT {
                 IllegalArgumentException.class,
                 () -> JGroupsChannel.create(options, new SplittableRandom(), new Threads("n", System::nanoTime)));
 
-        assertEquals("the application's channel is a java.lang.String, not an org.jgroups.JChannel", refused.getMessage());
+        assertEquals(
+                "the application's channel is a java.lang.String, not an org.jgroups.JChannel", refused.getMessage());
     }
 
     private JChannel connected() throws Exception {

@@ -258,7 +258,8 @@ class FilesOfSettingsTest {
 
         assertEquals("berlin", config.identity().cluster());
         assertEquals(
-                List.of("aw.cluster (awa.properties:2): is not a known setting and has no effect; did you mean awa.cluster"),
+                List.of(
+                        "aw.cluster (awa.properties:2): is not a known setting and has no effect; did you mean awa.cluster"),
                 config.warnings().stream().map(Object::toString).toList());
     }
 

@@ -83,8 +83,9 @@ class UnknownKeysTest {
         fixture.variable("AWA_CLUSTRE", "x").variable("AWA_HOME", "/opt/awa").variable("HOME", "/root");
 
         assertEquals(
-                List.of("AWA_CLUSTRE (environment AWA_CLUSTRE): is not known and has no effect; the most similar variable is"
-                        + " AWA_CLUSTER"),
+                List.of(
+                        "AWA_CLUSTRE (environment AWA_CLUSTRE): is not known and has no effect; the most similar variable is"
+                                + " AWA_CLUSTER"),
                 fixture.load().warnings().stream().map(Object::toString).toList());
     }
 

@@ -37,8 +37,11 @@ public final class ServerVersions {
     }
 
     public static void requireReceivers(ClusterStatus status) {
-        require(status, Protocol.ALERTS, node -> node.id().equals(status.viewerId()), "alert receivers; restart it"
-                + " with this version of AWA");
+        require(
+                status,
+                Protocol.ALERTS,
+                node -> node.id().equals(status.viewerId()),
+                "alert receivers; restart it" + " with this version of AWA");
     }
 
     private static void require(

@@ -41,13 +41,12 @@ public final class ServersKeys {
                 .findFirst()
                 .map(setting -> KeystoreSettings.at(Path.of(setting.value())))
                 .orElseThrow(() -> new CommandFailed(
-                        Exit.CONFIGURATION, "this server has no keys; create TLS keys with awa init, and then restart"
-                                + " the server"));
+                        Exit.CONFIGURATION,
+                        "this server has no keys; create TLS keys with awa init, and then restart" + " the server"));
         if (Files.exists(keystore.file()) && !Files.isReadable(keystore.file())) {
             throw new CommandFailed(
                     Exit.NOT_ALLOWED,
-                    "only root and the server's user may read " + keystore.file()
-                            + "; put sudo before the command");
+                    "only root and the server's user may read " + keystore.file() + "; put sudo before the command");
         }
         return open(keystore.file(), keystore.password());
     }

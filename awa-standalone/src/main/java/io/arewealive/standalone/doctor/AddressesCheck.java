@@ -73,8 +73,8 @@ final class AddressesCheck {
             }
             boolean loopback = Arrays.stream(addresses).allMatch(InetAddress::isLoopbackAddress);
             return loopback && !config.network().isLoopback()
-                    ? Finding.fail(SUBJECT, whole + ", a loopback address that other machines cannot reach", "set "
-                            + HOST)
+                    ? Finding.fail(
+                            SUBJECT, whole + ", a loopback address that other machines cannot reach", "set " + HOST)
                     : Finding.ok(SUBJECT, whole);
         } catch (UnknownHostException e) {
             return Finding.fail(

@@ -31,7 +31,8 @@ final class ClusterCheck {
         List<Finding> found = new ArrayList<>();
         found.add(Finding.ok(
                 SUBJECT,
-                "the server " + status.viewer() + " is running: " + status.summary().online() + " of "
+                "the server " + status.viewer() + " is running: "
+                        + status.summary().online() + " of "
                         + status.summary().total() + " online, connections: "
                         + status.security()));
         status.problems().stream()

@@ -67,8 +67,10 @@ final class DiskCheck {
             return Finding.fail(SUBJECT, said, "use a faster disk: every write and every election waits for it");
         }
         return millis >= SLOW_MILLIS
-                ? Finding.warn(SUBJECT, said, "every write takes at least that long; check whether other processes"
-                        + " are using the disk")
+                ? Finding.warn(
+                        SUBJECT,
+                        said,
+                        "every write takes at least that long; check whether other processes" + " are using the disk")
                 : Finding.ok(SUBJECT, said);
     }
 

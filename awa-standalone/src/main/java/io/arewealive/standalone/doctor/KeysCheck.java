@@ -52,9 +52,7 @@ final class KeysCheck {
             return evaluate(file.get() + " (mode " + mode(file.get()) + ")", entries, now);
         } catch (InitException e) {
             return List.of(Finding.fail(
-                    SUBJECT,
-                    String.valueOf(e.getMessage()),
-                    "copy the cluster.* files from a working server"));
+                    SUBJECT, String.valueOf(e.getMessage()), "copy the cluster.* files from a working server"));
         }
     }
 

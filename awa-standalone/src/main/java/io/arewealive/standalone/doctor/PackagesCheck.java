@@ -53,8 +53,9 @@ final class PackagesCheck {
         }
         if (!isThere("ip")) {
             found.add(Finding.fail(
-                    SUBJECT, "the ip command is missing; it is required to add virtual IP addresses", "install"
-                            + " iproute2"));
+                    SUBJECT,
+                    "the ip command is missing; it is required to add virtual IP addresses",
+                    "install" + " iproute2"));
         }
         return found;
     }

@@ -52,7 +52,8 @@ final class ResourcesCheck {
                             ? rights(context.pid().getAsLong())
                             : Finding.warn(
                                     SUBJECT,
-                                    "the server's privileges are unknown", "start the server, and repeat this check"));
+                                    "the server's privileges are unknown",
+                                    "start the server, and repeat this check"));
         }
         return found;
     }
@@ -66,8 +67,10 @@ final class ResourcesCheck {
     /** Only the server opens the device, because that arms it. */
     private static Finding watchdog(Path device) {
         return Files.exists(device)
-                ? Finding.ok(SUBJECT, "the watchdog " + device + " exists; awa status reports a problem if the server"
-                        + " cannot arm it")
+                ? Finding.ok(
+                        SUBJECT,
+                        "the watchdog " + device + " exists; awa status reports a problem if the server"
+                                + " cannot arm it")
                 : Finding.fail(
                         SUBJECT,
                         "the watchdog " + device + " does not exist",
@@ -81,8 +84,9 @@ final class ResourcesCheck {
             inspection.errors().forEach(each -> found.add(Finding.fail(SUBJECT, name + ", " + each, "")));
             inspection.warnings().forEach(each -> found.add(Finding.warn(SUBJECT, name + ", " + each, "")));
             return found.isEmpty()
-                    ? List.of(Finding.ok(SUBJECT, name + ": all resource agents are installed and recognize the"
-                            + " configured parameters"))
+                    ? List.of(Finding.ok(
+                            SUBJECT,
+                            name + ": all resource agents are installed and recognize the" + " configured parameters"))
                     : found;
         }
     }
@@ -101,7 +105,8 @@ final class ResourcesCheck {
             if (isService
                     && !Files.readSymbolicLink(server.resolve("ns/mnt"))
                             .equals(Files.readSymbolicLink(Path.of("/proc/1/ns/mnt")))) {
-                return Finding.fail(SUBJECT, "file systems that the server mounts are not visible to the host", DROP_IN);
+                return Finding.fail(
+                        SUBJECT, "file systems that the server mounts are not visible to the host", DROP_IN);
             }
             return Finding.ok(
                     SUBJECT, "the server runs as root" + (isService ? ", and shares the mounts of the host" : ""));

@@ -46,11 +46,12 @@ public final class PackageText {
         add(lines, "addresses", found.addresses());
         List<String> wanted = new ArrayList<>();
         wanted.add(
-                desired.run() ? "should be running" : "should be stopped; start it with awa package run "
-                        + found.name());
+                desired.run()
+                        ? "should be running"
+                        : "should be stopped; start it with awa package run " + found.name());
         desired.move()
-                .ifPresent(node -> wanted.add("preferably on " + node + ", until you run awa package unbind "
-                        + found.name()));
+                .ifPresent(node ->
+                        wanted.add("preferably on " + node + ", until you run awa package unbind " + found.name()));
         new TreeMap<>(desired.ban())
                 .forEach((node, until) ->
                         wanted.add("not on " + node + " until " + until.truncatedTo(ChronoUnit.SECONDS)));

@@ -126,7 +126,8 @@ class LauncherScriptIT {
                 Map.of("LC_ALL", "xx_XX.UTF-8", "AWA_CDS", "off"), awa.toString(), "kv", "set", "city", "Z\u00FCrich");
 
         assertTrue(
-                run.err().contains("an argument contains characters that the locale of this process cannot encode"), run::toString);
+                run.err().contains("an argument contains characters that the locale of this process cannot encode"),
+                run::toString);
     }
 
     @Test

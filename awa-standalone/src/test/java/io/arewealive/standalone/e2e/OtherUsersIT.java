@@ -87,7 +87,9 @@ class OtherUsersIT {
         assertEquals(0, readable.code(), readable::toString);
         assertFalse(readable.err().contains("wrong"), readable::toString);
         Box.Result otherUser = as(box.directory(), OTHER_USER, awa("config", "check"));
-        assertTrue(otherUser.err().contains("is not allowed to read; run this as the user of the server"), otherUser::toString);
+        assertTrue(
+                otherUser.err().contains("is not allowed to read; run this as the user of the server"),
+                otherUser::toString);
     }
 
     private static void startAsService(Box box, String... options) {

@@ -111,7 +111,8 @@ class PeerStatusIT {
                 2,
                 refused.out()
                         .lines()
-                        .filter(line -> line.matches("db-[12] .*keys: its certificate is not trusted by this cluster.*"))
+                        .filter(line ->
+                                line.matches("db-[12] .*keys: its certificate is not trusted by this cluster.*"))
                         .count(),
                 refused::toString);
         assertTrue(refused.out().contains("awa.security.keystore"), refused::toString);

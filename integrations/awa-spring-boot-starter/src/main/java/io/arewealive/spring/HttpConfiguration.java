@@ -1,8 +1,5 @@
 package io.arewealive.spring;
 
-import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Condition;
 import io.arewealive.Awa;
 import io.arewealive.http.StatusHandler;
 import org.apache.commons.logging.LogFactory;
@@ -11,9 +8,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Mounts the status page, the health checks and the metrics at {@code awa.http.path}, if that is set. */
@@ -51,7 +51,8 @@ class HttpConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             Environment environment = context.getEnvironment();
-            return !environment.getProperty(PATH, "").isEmpty() && environment.getProperty(ENABLED, Boolean.class, true);
+            return !environment.getProperty(PATH, "").isEmpty()
+                    && environment.getProperty(ENABLED, Boolean.class, true);
         }
     }
 }

@@ -192,9 +192,11 @@ final class SkippedCalls {
 
         private Problem describe(String cause, String remedy) {
             return TaskProblems.skipped(
-                    method, "its calls are skipped here because they should run on the leader of " + leadership
+                    method,
+                    "its calls are skipped here because they should run on the leader of " + leadership
                             + ", but "
-                            + cause, remedy);
+                            + cause,
+                    remedy);
         }
     }
 }

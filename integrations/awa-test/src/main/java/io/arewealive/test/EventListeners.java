@@ -1,11 +1,11 @@
 package io.arewealive.test;
 
-import io.arewealive.internal.LeaderChanges;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.internal.LeaderChanges;
 import io.arewealive.status.Severity;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -30,7 +30,8 @@ final class ReconnectDelay implements Channel {
         boolean hasReturned = unreachableFor.equals(message.id()) && connected.isDelivered();
         unreachableFor = connected.isDelivered() ? "" : message.id();
         if (hasReturned) {
-            return SendResult.failed("it is reachable again, but this node delays the alert in case it rejoins the cluster")
+            return SendResult.failed(
+                            "it is reachable again, but this node delays the alert in case it rejoins the cluster")
                     .withRetryAfter(GRACE);
         }
         return connected.isDelivered() ? channel.send(message) : connected;

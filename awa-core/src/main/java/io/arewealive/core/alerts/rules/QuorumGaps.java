@@ -19,7 +19,8 @@ final class QuorumGaps {
             return Optional.empty();
         }
         return EventTimes.detail(event, "from")
-                .flatMap(from -> EventTimes.detail(event, "to").map(to -> new Span(EventTimes.gapStart(from, to, events), to)));
+                .flatMap(from ->
+                        EventTimes.detail(event, "to").map(to -> new Span(EventTimes.gapStart(from, to, events), to)));
     }
 
     /** Returns whether the other nodes kept the quorum after this event number: they recorded the absence of the node, and no gap beyond the hold. */
@@ -29,8 +30,9 @@ final class QuorumGaps {
             if (event.number() <= lastEvent) {
                 continue;
             }
-            boolean isElection =
-                    of(event, events).filter(gap -> gap.length().compareTo(hold) < 0).isPresent();
+            boolean isElection = of(event, events)
+                    .filter(gap -> gap.length().compareTo(hold) < 0)
+                    .isPresent();
             if (event.type() == EventType.QUORUM && !isElection) {
                 return false;
             }

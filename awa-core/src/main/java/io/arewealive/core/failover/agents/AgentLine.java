@@ -24,11 +24,13 @@ record AgentLine(String agent, Map<String, String> parameters) {
     /** @throws IllegalArgumentException with the cause, which contains no value, because that may be a password */
     static AgentLine parse(String line) {
         if (CONTROL.matcher(line).find()) {
-            throw new IllegalArgumentException("it has a control character, or is not in UTF-8; remove the character, or save the file in UTF-8");
+            throw new IllegalArgumentException(
+                    "it has a control character, or is not in UTF-8; remove the character, or save the file in UTF-8");
         }
         String[] parts = line.strip().split("\\s+", 2);
         if (parts[0].isEmpty() || parts[0].contains("=")) {
-            throw new IllegalArgumentException("no agent is specified; begin with the agent, followed by its parameters");
+            throw new IllegalArgumentException(
+                    "no agent is specified; begin with the agent, followed by its parameters");
         }
         String rest = parts.length > 1 ? parts[1] : "";
         Map<String, String> parameters = new TreeMap<>();

@@ -18,7 +18,8 @@ record BootWarnings(String unit, List<String> properties, Set<String> agents) {
         List<String> starters =
                 values("StartedBy=").filter(this::isOutside).distinct().toList();
         if (properties.contains("UnitFileState=enabled")) {
-            warnings.add("it starts at boot, so it would run on two hosts at once; run on each host: systemctl disable " + unit);
+            warnings.add("it starts at boot, so it would run on two hosts at once; run on each host: systemctl disable "
+                    + unit);
         } else if (isGenerated() && !starters.isEmpty()) {
             warnings.add("it starts at boot with " + String.join(", ", starters)
                     + ", so it would run on two hosts at once; on each host, " + remedy());

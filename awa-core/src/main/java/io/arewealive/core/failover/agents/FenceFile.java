@@ -73,8 +73,8 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
             String device = line.group(1) + "/" + Objects.requireNonNullElse(line.group(2), "1");
             if (!devices.add(device)) {
                 agents.remove(device); // one of the two would switch off another host
-                errors.add(place + "duplicate entry for " + line.group(1)
-                        + "; keep one, or number its devices as in " + line.group(1) + "/2");
+                errors.add(place + "duplicate entry for " + line.group(1) + "; keep one, or number its devices as in "
+                        + line.group(1) + "/2");
             } else {
                 try {
                     agents.put(

@@ -113,7 +113,8 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 ResourceAction action = line.startsWith("TimeoutStart") ? ResourceAction.START : ResourceAction.STOP;
                 warnings.put(
                         action,
-                        "systemd limits its " + action.word() + " to " + time + ", but AWA treats the operation as failed after "
+                        "systemd limits its " + action.word() + " to " + time
+                                + ", but AWA treats the operation as failed after "
                                 + JOB_LIMIT.toSeconds() + " s"
                                 + (action == ResourceAction.STOP
                                         ? ", unless the stop is planned. " + KILL_WARNING

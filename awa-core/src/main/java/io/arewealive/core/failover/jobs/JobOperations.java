@@ -55,7 +55,8 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
 
     private List<KvWrite> request(JobEntry entry) {
         if (snapshot.nodesOf(entry).isEmpty()) {
-            throw new RejectedException("no instance has registered the job " + entry.name() + "; start an instance that registers it");
+            throw new RejectedException(
+                    "no instance has registered the job " + entry.name() + "; start an instance that registers it");
         }
         Optional<Instant> done = Stream.concat(
                         entry.run().map(ScheduledRun::due).stream(), Stream.of(snapshot.skippedUntil()))

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.internal.LeaderChanges;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.Candidate;
@@ -8,6 +7,7 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.Decision;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.internal.LeaderChanges;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.Severity;

@@ -24,9 +24,10 @@ final class ListenerCall {
             return Optional.empty();
         }
         reportedNanos = nowNanos;
-        var report = new TimeoutException("it has not returned for "
-                + Duration.ofNanos(nowNanos - beginNanos).toSeconds()
-                + " s; this node is the leader, but cannot start the tasks and hooks of that leadership until the listener returns");
+        var report = new TimeoutException(
+                "it has not returned for "
+                        + Duration.ofNanos(nowNanos - beginNanos).toSeconds()
+                        + " s; this node is the leader, but cannot start the tasks and hooks of that leadership until the listener returns");
         report.setStackTrace(thread.getStackTrace());
         return Optional.of(report);
     }

@@ -141,7 +141,8 @@ public record LockRequest(
                 return new LockAttempt.Acquired(lock);
             }
             lock.close();
-            return new LockAttempt.Unavailable("the cluster confirmed the lock too late for the requested lock duration");
+            return new LockAttempt.Unavailable(
+                    "the cluster confirmed the lock too late for the requested lock duration");
         }
         return outcome.isRefused(Refusal.NO_MATCH)
                 ? new LockAttempt.LockedElsewhere()

@@ -109,7 +109,8 @@ final class OperationProblems {
                         view,
                         Severity.INFO,
                         message,
-                        "move the package, or start it again after stopping it with: " + wording.name(Remedies.stopPackage(view.name()))));
+                        "move the package, or start it again after stopping it with: "
+                                + wording.name(Remedies.stopPackage(view.name()))));
     }
 
     private static boolean isActive(PackageView view) {

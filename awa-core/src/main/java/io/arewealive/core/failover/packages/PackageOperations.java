@@ -256,7 +256,8 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 || !relations.predecessors(name).isEmpty()
                 || !relations.followers(name).isEmpty()
                 || !relations.apart(name).isEmpty()) {
-            throw notKeepable(name, "a before, together or apart setting ties it to other packages; use an ordinary maintenance");
+            throw notKeepable(
+                    name, "a before, together or apart setting ties it to other packages; use an ordinary maintenance");
         }
     }
 

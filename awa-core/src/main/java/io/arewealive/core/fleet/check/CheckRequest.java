@@ -55,7 +55,8 @@ final class CheckRequest {
         this.context = context;
         this.later = terms.lifetime().isZero()
                 ? ""
-                : "; it runs the checks if it is back online before " + batch.expires() + ", unless it had already started them";
+                : "; it runs the checks if it is back online before " + batch.expires()
+                        + ", unless it had already started them";
     }
 
     /** Creates the request that is sent to nodes. */
@@ -140,7 +141,8 @@ final class CheckRequest {
         run.stopWaiting(
                 node,
                 run.hasBegun(node)
-                        ? sameResult(node, CheckState.UNKNOWN, "it started the checks, but did not report a result in time")
+                        ? sameResult(
+                                node, CheckState.UNKNOWN, "it started the checks, but did not report a result in time")
                         : sameResult(node, CheckState.NOT_REACHED, why + later));
     }
 

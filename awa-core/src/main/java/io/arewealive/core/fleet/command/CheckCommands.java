@@ -100,7 +100,8 @@ record CheckCommands(CheckOperations operations) {
         String name = request.requireGroup();
         if (!request.type().equals(TargetSelection.ALL)) {
             throw new RejectedException(
-                    "a check cannot be unscheduled on a single node: omit " + request.type() + "; to silence it there: ",
+                    "a check cannot be unscheduled on a single node: omit " + request.type()
+                            + "; to silence it there: ",
                     Remedies.silenceCheck(name, request.type()));
         }
         operations.unschedule(name);

@@ -164,6 +164,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw new IllegalArgumentException("\"" + minimum + "\" must be a percentage such as 10%, or a size such as 5GiB");
+        throw new IllegalArgumentException(
+                "\"" + minimum + "\" must be a percentage such as 10%, or a size such as 5GiB");
     }
 }

@@ -230,7 +230,8 @@ final class HttpProbe implements ObservingProbe {
                     return true;
                 }
                 if (Thread.currentThread().isInterrupted()) { // the timeout of the probe
-                    throw new SocketTimeoutException("the response is still incomplete, and does not contain \"" + text + "\" yet");
+                    throw new SocketTimeoutException(
+                            "the response is still incomplete, and does not contain \"" + text + "\" yet");
                 }
             }
             return false;

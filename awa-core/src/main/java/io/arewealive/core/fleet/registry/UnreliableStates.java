@@ -79,12 +79,13 @@ final class UnreliableStates {
         Predicate<ServiceRecord> isStopped =
                 record -> record.hasStoppedUnexpectedly() && record.code() == StateCode.STOPPED;
         return unexplained(records, isStopped, page, status, now)
-                .map(key -> new Problem(
-                        ProblemCode.MACHINE_DOWN,
-                        Severity.WARNING,
-                        subject(key),
-                        "it has stopped unexpectedly",
-                        "start it, or stop it through AWA to mark the stop as intended; if it stops on a schedule, list it in awa.heartbeat.may-stop"))
+                .map(
+                        key -> new Problem(
+                                ProblemCode.MACHINE_DOWN,
+                                Severity.WARNING,
+                                subject(key),
+                                "it has stopped unexpectedly",
+                                "start it, or stop it through AWA to mark the stop as intended; if it stops on a schedule, list it in awa.heartbeat.may-stop"))
                 .toList();
     }
 

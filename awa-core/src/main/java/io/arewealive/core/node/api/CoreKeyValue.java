@@ -113,7 +113,8 @@ public final class CoreKeyValue implements KeyValue {
             return new Outcome.Refused(
                     commandId,
                     Refusal.INVALID,
-                    reserved.get() + " is an internal AWA record that decides which node runs exclusive work; programs cannot"
+                    reserved.get()
+                            + " is an internal AWA record that decides which node runs exclusive work; programs cannot"
                             + " write it. Choose a key outside " + KvKeys.OWN + ", or use failover()");
         }
         return commands.submit(commandId, new Command.Write(write), timeout);

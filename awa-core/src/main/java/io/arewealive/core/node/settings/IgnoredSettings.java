@@ -85,7 +85,9 @@ public final class IgnoredSettings {
                 key,
                 own,
                 effective,
-                changeable.values().containsKey(key) ? ", and adopts a new value only when all nodes have that value" : "",
+                changeable.values().containsKey(key)
+                        ? ", and adopts a new value only when all nodes have that value"
+                        : "",
                 Wording.COMMANDS.name(Remedies.changeSetting(key, own)));
     }
 }

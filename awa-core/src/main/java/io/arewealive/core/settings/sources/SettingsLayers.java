@@ -197,7 +197,9 @@ public final class SettingsLayers {
             } else if (!key.startsWith(Catalogue.PREFIX)) {
                 Catalogue.findMisspelled(key)
                         .ifPresent(meant -> problems.warn(
-                                key, layer.origin(key), "is not a known setting and has no effect; did you mean " + meant));
+                                key,
+                                layer.origin(key),
+                                "is not a known setting and has no effect; did you mean " + meant));
             }
         }
     }
@@ -228,6 +230,8 @@ public final class SettingsLayers {
                 .map(KeySpec::environmentName)
                 .orElse("");
         problems.warn(
-                variable, Origins.variable(variable), "is not known and has no effect; the most similar variable is " + nearest);
+                variable,
+                Origins.variable(variable),
+                "is not known and has no effect; the most similar variable is " + nearest);
     }
 }

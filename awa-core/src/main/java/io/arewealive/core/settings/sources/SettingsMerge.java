@@ -56,7 +56,8 @@ public final class SettingsMerge {
                     .ifPresent(current -> problems.warn(
                             key,
                             layer.origin(key),
-                            "is the former name of " + current + ", and has no effect because the new name is also set; remove the former name"));
+                            "is the former name of " + current
+                                    + ", and has no effect because the new name is also set; remove the former name"));
         }
     }
 

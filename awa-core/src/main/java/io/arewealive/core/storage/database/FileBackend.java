@@ -121,7 +121,10 @@ final class FileBackend implements StoreBackend {
             maxLogBytes = INITIAL_MAX_LOG_BYTES;
         } catch (SQLException e) {
             maxLogBytes = 2 * committedLogBytes;
-            log.warn("store={} the transaction log could not be truncated; retrying when the log has doubled in size", present, e);
+            log.warn(
+                    "store={} the transaction log could not be truncated; retrying when the log has doubled in size",
+                    present,
+                    e);
         }
         noteCommit();
     }

@@ -67,7 +67,8 @@ final class HostBackend implements StoreBackend {
             return place.source().getConnection();
         } catch (SQLException e) {
             throw new UnfitDatabaseException(
-                    "the application's database cannot be reached: " + e.getMessage() + "; AWA retries automatically", e);
+                    "the application's database cannot be reached: " + e.getMessage() + "; AWA retries automatically",
+                    e);
         }
     }
 

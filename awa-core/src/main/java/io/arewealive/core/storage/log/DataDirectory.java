@@ -258,7 +258,8 @@ public final class DataDirectory implements AutoCloseable {
     public synchronized FileLog openLog(LogOptions options, LongSupplier nanos) {
         try {
             if (file.hasLog() && !hasSegments(logDisk)) {
-                throw new DamagedException(logDisk.name(), -1, "the log is missing, so the node's Raft term and vote are lost");
+                throw new DamagedException(
+                        logDisk.name(), -1, "the log is missing, so the node's Raft term and vote are lost");
             }
             FileLog log = FileLog.open(logDisk, options, nanos);
             if (!file.hasLog() || !counted) {

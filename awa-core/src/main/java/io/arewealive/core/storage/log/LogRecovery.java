@@ -133,7 +133,9 @@ record LogRecovery(
         private LogRecovery withoutSegments() {
             if (snapshot.isPresent() || damagedSnapshot != null) {
                 throw new DamagedException(
-                        disk.name(), -1, "there is a snapshot, but no " + SEGMENT + " file, so the node's Raft term and vote are lost");
+                        disk.name(),
+                        -1,
+                        "there is a snapshot, but no " + SEGMENT + " file, so the node's Raft term and vote are lost");
             }
             return new LogRecovery(RecoveredState.empty(), 0, snapshot, List.of(), 0, repairs, notes);
         }
@@ -165,7 +167,8 @@ record LogRecovery(
                 replay.play(path(segment.name()), scan);
                 segments.add(scan.header());
                 if (scan.torn() > 0) {
-                    notes.add(path(segment.name()) + ": discarded a batch that was only partly written when the node last stopped");
+                    notes.add(path(segment.name())
+                            + ": discarded a batch that was only partly written when the node last stopped");
                 }
                 if (i == names.size() - 1) {
                     finish(segment);

@@ -57,7 +57,9 @@ class FailingHostTest {
 
         failing = "getConnection";
         StoreException unreachable = assertThrows(StoreException.class, store::open);
-        assertTrue(unreachable.getMessage().startsWith("the application's database cannot be reached"), unreachable::toString);
+        assertTrue(
+                unreachable.getMessage().startsWith("the application's database cannot be reached"),
+                unreachable::toString);
         assertThrows(StoreException.class, () -> store.rebuild(rows.image(0)));
         failing = "";
         store.rebuild(rows.image(0));

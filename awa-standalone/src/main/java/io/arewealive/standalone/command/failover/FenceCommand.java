@@ -63,9 +63,8 @@ final class FenceCommand implements Callable<Integer> {
         FenceFile file = PackageSettings.of(serverOptions.settings(shell))
                 .fenceFile()
                 .map(FenceFile::read)
-                .orElseThrow(
-                        () -> new CommandFailed(Exit.FAILED, "no fence agents are configured; set "
-                                + FenceFile.SETTING));
+                .orElseThrow(() ->
+                        new CommandFailed(Exit.FAILED, "no fence agents are configured; set " + FenceFile.SETTING));
         FenceChain agents =
                 file.find(node).orElseThrow(() -> new CommandFailed(Exit.FAILED, file.describeMissing(node)));
         if (!force) {
@@ -80,8 +79,7 @@ final class FenceCommand implements Callable<Integer> {
                 throw new CommandFailed(Exit.FAILED, node + " could not be fenced: " + failure.get());
             }
         }
-        shell.print(
-                "the agent has fenced " + node + "; check with awa status that only that node went offline");
+        shell.print("the agent has fenced " + node + "; check with awa status that only that node went offline");
         return Exit.DONE;
     }
 }

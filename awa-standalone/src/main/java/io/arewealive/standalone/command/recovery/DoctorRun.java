@@ -84,9 +84,8 @@ final class DoctorRun {
             found.add(new Finding(Level.WARN, "server", String.valueOf(e.getMessage()), ""));
             return Optional.empty();
         } catch (RemoteAwaException e) {
-            found.add(
-                    new Finding(Level.WARN, "server", String.valueOf(e.getMessage()), "check the server's log and"
-                            + " process"));
+            found.add(new Finding(
+                    Level.WARN, "server", String.valueOf(e.getMessage()), "check the server's log and" + " process"));
             return Optional.empty();
         }
     }

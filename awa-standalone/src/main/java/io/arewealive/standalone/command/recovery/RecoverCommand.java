@@ -84,7 +84,8 @@ public final class RecoverCommand implements Callable<Integer> {
                         + ") continue without the other nodes:",
                 "  - The voters are " + String.join(", ", survivor.voters()) + ". Afterwards, only " + survivor.name()
                         + " votes, in epoch " + (survivor.epoch() + 1) + ", until other nodes have caught up.",
-                "  - It has version " + survivor.version() + " of the node table" + survivor.lastChange()
+                "  - It has version " + survivor.version() + " of the node table"
+                        + survivor.lastChange()
                                 .map(time -> ", last changed at " + time)
                                 .orElse("")
                         + ". Changes that other nodes acknowledged but that never reached this node will be lost.",

@@ -223,7 +223,8 @@ public record ControlFile(
             } else if (isQuoted(line)) {
                 doubts.put(
                         word,
-                        file + " contains " + word + "= with quotes around the whole line, which a shell treats as the name of one program; remove them, unless that is intended");
+                        file + " contains " + word
+                                + "= with quotes around the whole line, which a shell treats as the name of one program; remove them, unless that is intended");
             }
         }
         return doubts;

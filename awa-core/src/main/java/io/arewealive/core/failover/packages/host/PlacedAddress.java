@@ -118,9 +118,8 @@ final class PlacedAddress {
         long until = nanos.getAsLong() + EXPIRY_TIMEOUT.toNanos();
         while (NetworkInterface.getByInetAddress(address.prefix().address()) != null) {
             if (nanos.getAsLong() - until > 0) {
-                throw new IOException(
-                        "this node already has the package's address " + ip() + ", and AWA did not assign it; remove it"
-                                + " from the host, or choose another address");
+                throw new IOException("this node already has the package's address " + ip()
+                        + ", and AWA did not assign it; remove it" + " from the host, or choose another address");
             }
             Thread.sleep(POLL_MILLIS);
         }
