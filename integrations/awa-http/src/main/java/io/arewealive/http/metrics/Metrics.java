@@ -31,7 +31,7 @@ public final class Metrics {
         var out = new Exposition(status.cluster(), status.viewer());
         addCluster(out, status);
         addLocal(out, state, log);
-        out.counter("awa_leases_lost_total", "Leases that the viewer could not renew in time.")
+        out.counter("awa_leases_lost_total", "Number of leases that this node could not renew in time.")
                 .sample(awa.failover().lostLeases());
         NodeMetrics.add(out, status, log);
         WorkMetrics.add(out, status);
@@ -58,9 +58,9 @@ public final class Metrics {
                         LinkedHashMap::new,
                         Collectors.counting()))
                 .forEach((kind, count) -> out.sample(count, "code", kind.get(0), "severity", kind.get(1)));
-        out.gauge("awa_quorum", "1 if the viewer knows a leader that a majority of the voters follows.")
+        out.gauge("awa_quorum", "1 if this node knows a Raft leader that has a majority of the voters.")
                 .sample(status.quorum());
-        out.gauge("awa_synced", "1 if the viewer has caught up and follows a leader.")
+        out.gauge("awa_synced", "1 if this node has caught up and follows a Raft leader.")
                 .sample(status.synced());
         out.gauge("awa_voters", "Number of voters.").sample(status.voters().size());
         out.gauge("awa_term", "Term of the replicated log; it increases with every election.")
@@ -71,11 +71,11 @@ public final class Metrics {
     }
 
     private static void addLocal(Exposition out, LocalState state, LogStatus log) {
-        out.gauge("awa_status_age_seconds", "Age of the status from which these metrics are taken.")
+        out.gauge("awa_status_age_seconds", "Age of the status that these metrics are based on.")
                 .seconds(OptionalDouble.of((double) state.statusAge().toMillis()));
-        out.gauge("awa_keys_expiry_timestamp_seconds", "When the last key of the viewer expires.")
+        out.gauge("awa_keys_expiry_timestamp_seconds", "When the last TLS key of this node expires.")
                 .timestamp(state.keyExpiry());
-        out.counter("awa_log_applied_entries_total", "Entries of the replicated log that the viewer has applied.")
+        out.counter("awa_log_applied_entries_total", "Number of Raft log entries that this node has applied.")
                 .sample(log.applied());
         out.gauge("awa_log_disk_bytes", "Disk space that the log and its snapshot use.")
                 .sample(log.disk().bytes());

@@ -39,16 +39,16 @@ final class NodeMetrics {
                 .forEach(node -> out.sample(node.state() == NodeState.ONLINE, NODE, node.name()));
         out.gauge("awa_node_maintenance", "1 if a node is in maintenance.");
         nodes.forEach(node -> out.sample(node.maintenance().isPresent(), NODE, node.name()));
-        out.gauge("awa_node_lag_entries", "Entries of the replicated log by which a node is behind.");
+        out.gauge("awa_node_lag_entries", "Number of Raft log entries by which a node is behind.");
         log.members().forEach(member -> out.sample(member.lag(), NODE, member.name()));
 
         List<NodeStatus> online =
                 nodes.stream().filter(node -> node.state() == NodeState.ONLINE).toList();
-        out.gauge("awa_node_latency_seconds", "Round-trip time to a node that is online.");
+        out.gauge("awa_node_latency_seconds", "Round-trip time to an online node.");
         online.forEach(node -> out.seconds(node.latencyMillis(), NODE, node.name()));
-        out.gauge("awa_node_clock_offset_seconds", "Clock of a node that is online minus that of the viewer.");
+        out.gauge("awa_node_clock_offset_seconds", "How far an online node's clock is ahead of this node's clock.");
         online.forEach(node -> out.seconds(node.clockOffsetMillis(), NODE, node.name()));
-        out.gauge("awa_node_uptime_seconds", "How long the process of a node that is online has been running.");
+        out.gauge("awa_node_uptime_seconds", "Uptime of an online node's process.");
         online.forEach(node -> out.sample(node.uptimeSeconds(), NODE, node.name()));
     }
 }
