@@ -32,7 +32,7 @@ public final class CpuContentionBenchmark {
                 try (var loadGenerator = loadGenerator()) {
                     loadGenerator.await("READY", loadGenerator.startNanos(), "READY"::equals);
                     measureFalseAlarms(cluster, profile);
-                    var failureDetection = new FailureDetectionBenchmark(context);
+                    var failureDetection = new FailureDetectionBenchmark(context, true);
                     failureDetection.measureCrashes(cluster, profile, MeasurementNames.CONTENTION_PREFIX);
                     failureDetection.measureHangs(cluster, profile, MeasurementNames.CONTENTION_PREFIX);
                 }

@@ -5,6 +5,7 @@ import io.arewealive.samples.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.samples.benchmarks.cluster.EtcdCluster;
 import io.arewealive.samples.benchmarks.cluster.JavaPeerCluster;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
+import io.arewealive.samples.benchmarks.harness.CpuMonitor;
 import io.arewealive.samples.benchmarks.harness.RecordedProcess;
 import io.arewealive.samples.benchmarks.harness.Wait;
 import io.arewealive.samples.benchmarks.options.BenchmarkType;
@@ -26,9 +27,16 @@ public final class FailureDetectionBenchmark {
     private static final int RECOVERY_MILLIS = 10_000;
 
     private final BenchmarkContext context;
+    private final boolean isMachineBusy;
 
     public FailureDetectionBenchmark(BenchmarkContext context) {
+        this(context, false);
+    }
+
+    /** @param isMachineBusy whether the caller overloads the machine on purpose */
+    FailureDetectionBenchmark(BenchmarkContext context, boolean isMachineBusy) {
         this.context = context;
+        this.isMachineBusy = isMachineBusy;
     }
 
     public void measureCrashes() throws IOException, InterruptedException {
@@ -102,7 +110,7 @@ public final class FailureDetectionBenchmark {
         return round % 2 == 0 ? leader : cluster.serversExcept(leader).get(round / 2 % 2);
     }
 
-    private static void injectFault(
+    private void injectFault(
             AwaCluster cluster,
             AwaServerProcess victim,
             boolean isLeader,
@@ -124,9 +132,16 @@ public final class FailureDetectionBenchmark {
         }
     }
 
-    /** Waits for a random time, so that faults are not synchronized with heartbeats. */
-    private static void pauseRandomly() throws InterruptedException {
-        Thread.sleep(MIN_PAUSE_MILLIS + ThreadLocalRandom.current().nextInt(MIN_PAUSE_MILLIS));
+    /**
+     * Waits for a random time, so that faults are not synchronized with heartbeats. On a quiet machine, also waits until the previous victim has
+     * finished its startup, which would otherwise take a core from the others.
+     */
+    private void pauseRandomly() throws IOException, InterruptedException {
+        if (isMachineBusy) {
+            Thread.sleep(MIN_PAUSE_MILLIS + ThreadLocalRandom.current().nextInt(MIN_PAUSE_MILLIS));
+        } else {
+            CpuMonitor.awaitIdle();
+        }
     }
 
     private void measureJavaPeer(JavaPeerCluster.PeerType type, String signal, String name)

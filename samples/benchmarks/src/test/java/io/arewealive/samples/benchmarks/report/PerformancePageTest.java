@@ -1,6 +1,5 @@
 package io.arewealive.samples.benchmarks.report;
 
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,10 @@ class PerformancePageTest {
 
     private static BenchmarkResult takeover(String profile, int... millis) {
         return new BenchmarkResult(
-                "takeover", "ms", profile, IntStream.of(millis).asDoubleStream().boxed().toList());
+                "takeover",
+                "ms",
+                profile,
+                IntStream.of(millis).asDoubleStream().boxed().toList());
     }
 
     @Test
