@@ -54,8 +54,12 @@ final class ReadyWait {
 
     private void watch() {
         try {
-            if (!ended.await(USUAL_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-                reportUntilEnd();
+            while (!ended.await(USUAL_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+                // Without a quorum no method could run anyway, and a runner may be waiting for a lock.
+                if (awa.status().quorum()) {
+                    reportUntilEnd();
+                    return;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -66,6 +70,7 @@ final class ReadyWait {
         List<TaskMethod<?>> tasks = new ArrayList<>(TaskMethod.findAll(beans, ClusterScheduled.class));
         tasks.addAll(TaskMethod.findAll(beans, WhileLeader.class));
         tasks.addAll(TaskMethod.findAll(beans, LeaderOnly.class));
+        tasks.removeIf(task -> workOf(task).isEmpty());
         if (tasks.isEmpty()) {
             return;
         }
