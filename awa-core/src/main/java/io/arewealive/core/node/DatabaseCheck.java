@@ -28,7 +28,7 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
     /**
      * Returns the cluster that the table names; empty if there is none, or if that is unknown.
      *
-     * @throws StartException if the pool is read-only, and the start is to fail fast
+     * @throws StartException if the start is to fail fast, and the pool is read-only or the schema would start a second cluster
      */
     Optional<UUID> registeredCluster() {
         var check = new FutureTask<>(this::read);
@@ -56,10 +56,11 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
                     + (isReadOnly
                             ? "; the DataSource is read-only, and AWA needs a DataSource with write access to the primary"
                             : "");
-            if (isReadOnly || LASTING_ERRORS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
+            boolean isMisconfigured = isReadOnly || DiscoveryTable.SECOND_CLUSTER.equals(e.getSQLState());
+            if (isMisconfigured || LASTING_ERRORS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
                 LOG.error("node={} {}", threads.node(), message);
             }
-            if (isReadOnly && failFast) {
+            if (isMisconfigured && failFast) {
                 throw new StartException(StartException.Reason.INCOMPLETE, message, e);
             }
             return Optional.empty();

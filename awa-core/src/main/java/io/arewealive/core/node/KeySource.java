@@ -50,7 +50,7 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
                     StartException.Reason.NOT_YET,
                     "the keys of the cluster cannot be read from the table awa_discovery: "
                             + config.masked(FailureText.of(e))
-                            + "; start again when the database is available and the table exists",
+                            + "; fix the cause, and start the node again",
                     e);
         } catch (IOException e) {
             throw new StartException(

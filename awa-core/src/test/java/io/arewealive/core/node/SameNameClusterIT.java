@@ -2,10 +2,13 @@ package io.arewealive.core.node;
 
 import static io.arewealive.core.node.ApplicationFixture.awaitProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.arewealive.Awa;
+import io.arewealive.AwaBuilder;
+import io.arewealive.StartException;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -43,5 +46,23 @@ class SameNameClusterIT {
 
         assertEquals(Severity.INFO, problem.severity());
         assertTrue(problem.message().contains("the schema blue"), problem::message);
+        application.awaitWarning("runs its own jobs and locks in the schema blue");
+    }
+
+    @Test
+    void movingPoolAndSettingToAnotherSchemaStopsTheStartup() throws SQLException {
+        startIn("earlier");
+        application.execute("CREATE SCHEMA later");
+        HikariDataSource pool = application.pool(2);
+        pool.setSchema("later");
+        AwaBuilder moved = ApplicationFixture.instance("b")
+                .database(pool)
+                .set("awa.discovery.schema", "later")
+                .failFast();
+
+        String message = assertThrows(StartException.class, () -> application.start(moved))
+                .getMessage();
+
+        assertTrue(message.contains("would start a second cluster"), message);
     }
 }

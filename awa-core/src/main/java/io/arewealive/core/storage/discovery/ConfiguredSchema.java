@@ -45,16 +45,33 @@ final class ConfiguredSchema {
                                 + " create it, or correct awa.discovery.schema",
                         DiscoveryTable.DATA_ERROR));
         var table = new TableName(Optional.of(schema), DEFAULT_TABLE.name());
-        // Both names may denote one table, into which another instance is just inserting. In this order, the second
-        // query then finds its rows.
-        if (hasRows(connection, DEFAULT_TABLE) && !hasRows(connection, table)) {
+        Optional<String> elsewhere = hasRows(connection, table) ? Optional.empty() : findRows(connection);
+        // Two names may denote one table, into which another instance is just inserting. The second check finds its
+        // rows.
+        if (elsewhere.isPresent() && !hasRows(connection, table)) {
             throw new SQLException(
-                    "cluster " + cluster + " is registered in the default schema, so awa.discovery.schema=" + wanted
-                            + " would start a second cluster; remove the setting, or stop all instances and move the table to that schema",
-                    DiscoveryTable.DATA_ERROR);
+                    "cluster " + cluster + " is registered in " + elsewhere.get() + ", so awa.discovery.schema="
+                            + wanted
+                            + " would start a second cluster; keep the previous schema, or stop all instances and move the table."
+                            + " If you want a separate cluster, give it another name with awa.cluster",
+                    DiscoveryTable.SECOND_CLUSTER);
         }
         resolved = Optional.of(table);
         return table;
+    }
+
+    /** Returns the description of a schema whose table has rows of this cluster. */
+    private Optional<String> findRows(LimitedConnection connection) throws SQLException {
+        if (hasRows(connection, DEFAULT_TABLE)) {
+            return Optional.of("the default schema");
+        }
+        for (String name : SchemaName.othersWith(connection, DEFAULT_TABLE.name())) {
+            Optional<SchemaName> other = SchemaName.find(connection, name);
+            if (other.isPresent() && hasRows(connection, new TableName(other, DEFAULT_TABLE.name()))) {
+                return Optional.of("the schema " + name);
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean hasRows(LimitedConnection connection, TableName table) throws SQLException {

@@ -47,6 +47,9 @@ public final class DiscoveryTable {
     /** An SQL state that does not suggest a missing table. */
     static final String DATA_ERROR = "22000";
 
+    /** The SQL state of the refusal to use a schema in which a second cluster would form. */
+    public static final String SECOND_CLUSTER = "22AWA";
+
     private final Connections database;
     private final String cluster;
     private final boolean createsTable;
@@ -190,20 +193,16 @@ public final class DiscoveryTable {
             if (!TableQuery.mayBeMissing(e) && Stream.of(e.getSuppressed()).noneMatch(SQLException.class::isInstance)) {
                 throw e;
             }
-            String reason = createsTable
-                    ? e.getMessage()
-                    : FailureText.firstLine(e)
-                            + "; with awa.discovery.create-table=false, wait until the table is restored, or create it yourself";
             throw new SQLException(
-                    findInOtherSchema(connection, e).orElse(reason) + ": " + sql.createTableForOperators(),
+                    explain(connection, e) + ": " + sql.createTableForOperators(),
                     e.getSQLState(),
                     e.getErrorCode(),
                     e);
         }
     }
 
-    /** Returns the advice for a table that a migration has created outside of the default schema. */
-    private Optional<String> findInOtherSchema(LimitedConnection connection, SQLException failure) throws SQLException {
+    /** Returns why the table cannot be read and what to do. The statement that creates the table follows this text. */
+    private String explain(LimitedConnection connection, SQLException failure) throws SQLException {
         SQLException reading = Stream.of(failure.getSuppressed())
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
@@ -211,9 +210,22 @@ public final class DiscoveryTable {
                 .orElse(failure);
         boolean isDenied = connection.product() == DatabaseProduct.POSTGRESQL
                 && TableQuery.ACCESS_DENIED.equals(reading.getSQLState());
-        if (schema.isSet() || isDenied) {
-            return Optional.empty();
+        if (isDenied && !createsTable) {
+            return FailureText.firstLine(reading)
+                    + "; grant the database user USAGE on the schema, and SELECT, INSERT, UPDATE and DELETE on the table."
+                    + " If the table is missing, create it";
         }
+        String reason = createsTable
+                ? String.valueOf(failure.getMessage())
+                : FailureText.firstLine(failure)
+                        + "; with awa.discovery.create-table=false, wait until the table is restored, or create it yourself";
+        return schema.isSet() || isDenied
+                ? reason
+                : findInOtherSchema(connection, reading).orElse(reason);
+    }
+
+    /** Returns the advice for a table that a migration has created outside of the default schema. */
+    private static Optional<String> findInOtherSchema(LimitedConnection connection, SQLException reading) {
         return Optional.of(SchemaName.othersWith(connection, ConfiguredSchema.DEFAULT_TABLE.name()))
                 .filter(names -> !names.isEmpty())
                 .map(

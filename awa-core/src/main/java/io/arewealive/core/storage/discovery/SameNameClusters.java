@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.discovery;
 
+import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.storage.database.DatabaseProduct;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.TableName;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * its nodes are seen to renew them. Thread-safe.
  */
 public final class SameNameClusters {
+    private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int MAX_NAMED = 3;
 
     /** The limit bounds the cost in a database with a schema for each tenant. */
@@ -48,6 +50,7 @@ public final class SameNameClusters {
     private final String cluster;
     private final LongSupplier nanos;
     private volatile Map<String, Sample> bySchema = Map.of();
+    private boolean isLogged;
     private long nextNanos;
     private long pauseNanos = FIRST_PAUSE_NANOS;
 
@@ -70,6 +73,15 @@ public final class SameNameClusters {
         } catch (SQLException e) {
             // The former samples expire by themselves.
         }
+        Optional<Problem> found = problem();
+        if (!isLogged && found.isPresent()) {
+            LOG.warn(
+                    "cluster={} {}; {}",
+                    cluster,
+                    found.get().message(),
+                    found.get().remedy());
+        }
+        isLogged = found.isPresent();
     }
 
     private Map<String, Sample> read(LimitedConnection connection, TableName own, long now) throws SQLException {

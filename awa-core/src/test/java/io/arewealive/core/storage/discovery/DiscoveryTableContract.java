@@ -144,6 +144,25 @@ abstract class DiscoveryTableContract {
     }
 
     @Test
+    void changedSchemaSettingStartsNoSecondCluster() throws SQLException {
+        createSchema("older");
+        createSchema("newer");
+        tableIn("older", true).findOrInsert("cluster", () -> "running");
+
+        String refusal =
+                assertThrows(SQLException.class, tableIn("newer", true)::list).getMessage();
+
+        assertTrue(refusal.contains("is registered in the schema older"), refusal);
+        var otherTenant = new DiscoveryTable(
+                Connections.borrowedFrom(database("awa")),
+                cluster + "-2",
+                true,
+                Optional.of("newer"),
+                Optional.empty());
+        assertEquals(List.of(), otherTenant.list());
+    }
+
+    @Test
     void schemaSettingMayNameTheDefaultSchemaOfARunningCluster() throws SQLException {
         DiscoveryRow row = table().findOrInsert("cluster", () -> "running");
 

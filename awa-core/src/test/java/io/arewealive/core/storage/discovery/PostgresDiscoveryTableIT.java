@@ -14,6 +14,7 @@ import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.core.storage.pool.Connections;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
 import java.sql.Connection;
@@ -21,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -189,6 +191,26 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
         String message = assertThrows(SQLException.class, table::list).getMessage();
 
         assertTrue(message.contains("permission denied") && message.contains("grant"), message);
+    }
+
+    @Test
+    void userWithoutAccessToTheSchemaIsToldWhatToGrant() throws SQLException {
+        execute(
+                "CREATE SCHEMA restricted; CREATE USER newcomer",
+                CREATE_TABLE.replace("awa_discovery", "restricted.awa_discovery"),
+                "GRANT SELECT, INSERT, UPDATE, DELETE ON restricted.awa_discovery TO newcomer");
+        var table = new DiscoveryTable(
+                Connections.borrowedFrom(database("newcomer")),
+                "shop",
+                false,
+                Optional.of("restricted"),
+                Optional.empty());
+
+        String message = assertThrows(SQLException.class, table::list).getMessage();
+
+        assertTrue(message.contains("grant the database user USAGE on the schema"), message);
+        execute("GRANT USAGE ON SCHEMA restricted TO newcomer");
+        assertEquals(List.of(), table.list());
     }
 
     @ParameterizedTest
