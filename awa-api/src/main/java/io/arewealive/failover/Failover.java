@@ -197,9 +197,20 @@ public interface Failover {
      * crash of all instances, the cluster needs 15 to 30 s to form, which is longer than {@code tryLock} waits.
      *
      * <p>Returns at the latest 45 s after the node started, and immediately after that. It also returns if the cluster refuses the node, if the node
-     * is closed, or if the thread is interrupted; the interrupt status is kept.
+     * is closed, if the application {@linkplain #callerShutsDown shuts down}, or if the thread is interrupted; the interrupt status is kept.
      */
     default void awaitFirstJoin() {}
+
+    /**
+     * Returns whether a lock is known to have been held during a recent period. After {@link #awaitFirstJoin}, this tells whether another instance
+     * has done the work while the caller was waiting. A node knows the latest 10,000 changes of the store, but none that it received in a snapshot.
+     *
+     * @param period the period, which ends now
+     * @param atLeast how long each holder keeps the lock after acquiring it, even if its work finishes earlier
+     */
+    default boolean wasLockedWithin(String name, Duration period, Duration atLeast) {
+        return false;
+    }
 
     /** Returns whether this is a valid name for a leadership, job or driver. Jobs and locks accept these names and more. */
     static boolean isName(String name) {
@@ -243,7 +254,8 @@ public interface Failover {
 
     /**
      * For frameworks: declares that the calling thread shuts the application down. If the thread is running a job or leader task, it
-     * cannot finish before the shutdown, so {@link #finishJobs(Duration)} and {@link #finishLeaderTasks} skip that thread.
+     * cannot finish before the shutdown, so {@link #finishJobs(Duration)} and {@link #finishLeaderTasks} skip that thread. Calls of
+     * {@link #awaitFirstJoin} return, so that they do not delay the shutdown.
      */
     default void callerShutsDown() {}
 }

@@ -241,7 +241,16 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
 
     @Override
     public void awaitFirstJoin() {
-        startup.awaitFirstJoin();
+        startup.awaitFirstJoin(() -> LOG.info(
+                "node={} thread {} needs a lock, and waits until this node has joined its cluster",
+                threads.node(),
+                Thread.currentThread().getName()));
+    }
+
+    @Override
+    public boolean wasLockedWithin(String name, Duration period, Duration atLeast) {
+        WorkNames.requireOfLock(name);
+        return locks.wasHeldWithin(name, period, atLeast);
     }
 
     @Override
@@ -364,6 +373,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     @Override
     public void callerShutsDown() {
         Threads.markAsShuttingDown();
+        startup.endJoinWait();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.arewealive.kv.KvChange;
 import io.arewealive.kv.KvChanges;
 import io.arewealive.kv.KvEntry;
 import io.arewealive.kv.KvKeys;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicatedRecords {
 
     private static final int MAX_CHANGES_PER_READ = 256;
+    private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(1);
 
     private final Supplier<KvView> store;
     private final KeyHistory history;
@@ -58,6 +60,17 @@ public final class ReplicatedRecords {
             cached = readChanges() ? now : null;
         }
         return cache.snapshot();
+    }
+
+    /** Returns the changes of a key that this node still knows, oldest first. */
+    public List<KvChange> recentChanges(String key) {
+        try {
+            // The loop publishes the store just before it adds the changes of that step to the history.
+            history.since("", store.get().totals().revision() - 1, 1, HISTORY_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return history.ofKey(key);
     }
 
     private void read(KvView view) {

@@ -22,10 +22,14 @@ public final class StartupWait {
     /** The limit for callers that would skip their work for good. It also covers the longer discovery timeout of nodes with a long lease. */
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(45);
 
+    /** A normal join takes less time than this, and is not worth a log line. */
+    private static final Duration USUAL_JOIN = Duration.ofSeconds(3);
+
     private static final int MAX_EARLY_IDS = 1_000;
     private static final Duration MIN_LEFT = Duration.ofMillis(1);
 
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final CountDownLatch joinWaitEnded = new CountDownLatch(1);
     private final Set<CommandId> earlyIds = Collections.synchronizedSet(BoundedMap.set(MAX_EARLY_IDS));
     private final LongSupplier nanos;
     private final long limitNanos;
@@ -58,6 +62,12 @@ public final class StartupWait {
 
     void end() {
         ended.countDown();
+        endJoinWait();
+    }
+
+    /** Lets {@link #awaitFirstJoin} return. Other calls still wait within their timeouts. */
+    public void endJoinWait() {
+        joinWaitEnded.countDown();
     }
 
     /** Remembers an id that was created before the position of the log was known. */
@@ -77,9 +87,17 @@ public final class StartupWait {
         return ended.getCount() > 0 && nanos.getAsLong() - limitNanos < 0;
     }
 
-    /** Waits for the first join, until the join limit has passed or the thread is interrupted. */
-    public void awaitFirstJoin() {
-        await(joinLimitNanos - nanos.getAsLong());
+    /**
+     * Waits for the first join, until the join limit has passed or the thread is interrupted.
+     *
+     * @param onDelay called if the wait takes longer than usual
+     */
+    public void awaitFirstJoin(Runnable onDelay) {
+        if (joinLimitNanos - nanos.getAsLong() > USUAL_JOIN.toNanos()
+                && timesOut(joinWaitEnded, USUAL_JOIN.toNanos())) {
+            onDelay.run();
+        }
+        timesOut(joinWaitEnded, joinLimitNanos - nanos.getAsLong());
     }
 
     /** Returns whether the join limit has passed, and the node has still never joined. */
@@ -93,16 +111,17 @@ public final class StartupWait {
             return timeout;
         }
         long fromNanos = nanos.getAsLong();
-        await(Math.min(TimeUnit.NANOSECONDS.convert(timeout), limitNanos - fromNanos));
+        timesOut(ended, Math.min(TimeUnit.NANOSECONDS.convert(timeout), limitNanos - fromNanos));
         Duration left = timeout.minusNanos(nanos.getAsLong() - fromNanos);
         return left.compareTo(MIN_LEFT) < 0 ? MIN_LEFT : left;
     }
 
-    private void await(long timeoutNanos) {
+    private static boolean timesOut(CountDownLatch latch, long timeoutNanos) {
         try {
-            boolean unused = ended.await(timeoutNanos, TimeUnit.NANOSECONDS);
+            return !latch.await(timeoutNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 }

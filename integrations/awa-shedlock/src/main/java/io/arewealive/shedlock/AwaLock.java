@@ -22,15 +22,21 @@ final class AwaLock extends AbstractSimpleLock {
         this.lock = lock;
     }
 
-    /** Waits for the first join of the node, and returns the configuration with its times postponed by that wait. */
-    static LockConfiguration afterFirstJoin(Failover failover, LockConfiguration configuration) {
+    /**
+     * Waits for the first join of the node, and returns the configuration with its times postponed by that wait. Returns empty if the lock was held
+     * in the meantime: without the wait, the caller would have skipped its task.
+     */
+    static Optional<LockConfiguration> afterFirstJoin(Failover failover, LockConfiguration configuration) {
         long startNanos = System.nanoTime();
         failover.awaitFirstJoin();
         Duration waited = Duration.ofNanos(System.nanoTime() - startNanos).truncatedTo(ChronoUnit.MILLIS);
+        Duration atLeast = configuration.getLockAtLeastFor();
+        if (!waited.isZero() && failover.wasLockedWithin(LockNames.of(configuration.getName()), waited, atLeast)) {
+            return Optional.empty();
+        }
         Duration atMost = configuration.getLockAtMostFor();
         Instant createdAt = configuration.getLockAtMostUntil().minus(atMost);
-        return new LockConfiguration(
-                createdAt.plus(waited), configuration.getName(), atMost, configuration.getLockAtLeastFor());
+        return Optional.of(new LockConfiguration(createdAt.plus(waited), configuration.getName(), atMost, atLeast));
     }
 
     static Duration leaseTime(LockConfiguration configuration) {

@@ -17,7 +17,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * and returns an empty result instead, so ShedLock skips the task as if another instance were running it.
  *
  * <p>At startup, both variants {@linkplain Failover#awaitFirstJoin wait for the node to join its cluster}. That wait does not count toward
- * {@code lockAtMostFor} or {@code lockAtLeastFor}.
+ * {@code lockAtMostFor} or {@code lockAtLeastFor}. If another instance has held the lock during the wait, the result is empty.
  *
  * <p>A name that {@link Failover#isName} rejects is shortened and gets a hash. A {@code lockAtMostFor} below 1 s counts as 1 s; more than
  * 100 years causes an {@link IllegalArgumentException}. The cluster cannot decide without a quorum, or on a lock of more than 24 h while a node
@@ -29,7 +29,7 @@ public record AwaLockProvider(Failover failover) implements ExtensibleLockProvid
 
     /**
      * Returns a provider that throws ShedLock's {@code LockException} if the cluster cannot decide, as ShedLock's JDBC provider does when its
-     * database is down. An empty result then always means that the lock is held elsewhere.
+     * database is down. An empty result then always means that the lock was held elsewhere.
      *
      * @param failover the result of {@code awa.failover()}
      */
@@ -39,7 +39,10 @@ public record AwaLockProvider(Failover failover) implements ExtensibleLockProvid
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration requested) {
-        LockConfiguration configuration = AwaLock.afterFirstJoin(failover, requested);
+        return AwaLock.afterFirstJoin(failover, requested).flatMap(this::acquire);
+    }
+
+    private Optional<SimpleLock> acquire(LockConfiguration configuration) {
         return failover.tryLock(LockNames.of(configuration.getName()), AwaLock.leaseTime(configuration))
                 .map(lock -> new AwaLock(lock, configuration));
     }

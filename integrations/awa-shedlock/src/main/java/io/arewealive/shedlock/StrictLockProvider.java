@@ -13,7 +13,10 @@ record StrictLockProvider(Failover failover) implements ExtensibleLockProvider {
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration requested) {
-        LockConfiguration configuration = AwaLock.afterFirstJoin(failover, requested);
+        return AwaLock.afterFirstJoin(failover, requested).flatMap(this::acquire);
+    }
+
+    private Optional<SimpleLock> acquire(LockConfiguration configuration) {
         LockAttempt attempt =
                 failover.attemptLock(LockNames.of(configuration.getName()), AwaLock.leaseTime(configuration));
         if (attempt instanceof LockAttempt.Unavailable unavailable) {

@@ -73,6 +73,52 @@ class StartupLockIT {
         }
     }
 
+    /** Asks for a lock on another thread, and returns when that thread waits. */
+    private static CompletableFuture<Optional<SimpleLock>> lockInBackground(LockProvider provider, String name) {
+        var call = new CompletableFuture<Optional<SimpleLock>>();
+        var thread = new Thread(() -> call.completeAsync(
+                () -> provider.lock(new LockConfiguration(Instant.now(), name, AT_MOST, Duration.ZERO)),
+                Runnable::run));
+        thread.start();
+        await().atMost(TIMEOUT).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        return call;
+    }
+
+    @Test
+    void skipsATaskThatAnotherInstanceHasRunDuringTheWait() throws Exception {
+        var ofDefault = lockInBackground(new AwaLockProvider(starting.failover()), "report");
+        var ofStrict = lockInBackground(AwaLockProvider.strict(starting.failover()), "report");
+        var ofFreeLock = lockInBackground(AwaLockProvider.strict(starting.failover()), "report-2");
+
+        int activePort = Ports.free();
+        try (Awa active = node("web-1", activePort).first().start()) {
+            assertTrue(active.awaitJoined(TIMEOUT));
+            active.failover().tryLock("report", AT_MOST).orElseThrow().close();
+            await().atMost(TIMEOUT).until(() -> active.keyValue().leases().isEmpty());
+
+            // The waiting node reaches the cluster only through this one.
+            try (Awa contact =
+                    node("web-3", firstPort).join("127.0.0.1:" + activePort).start()) {
+                assertTrue(contact.awaitJoined(TIMEOUT));
+                assertEquals(Optional.empty(), ofDefault.get(1, TimeUnit.MINUTES));
+                assertEquals(Optional.empty(), ofStrict.get(1, TimeUnit.MINUTES));
+                assertTrue(ofFreeLock.get(1, TimeUnit.MINUTES).isPresent());
+                assertTrue(lock(AwaLockProvider.strict(starting.failover()), "report")
+                        .isPresent());
+            }
+        }
+    }
+
+    @Test
+    void shutdownEndsTheWait() throws Exception {
+        var call = lockInBackground(new AwaLockProvider(starting.failover()), "report");
+
+        CompletableFuture.runAsync(starting.failover()::callerShutsDown, task -> new Thread(task).start())
+                .join();
+
+        assertEquals(Optional.empty(), call.get(20, TimeUnit.SECONDS));
+    }
+
     @Test
     @Tag("long")
     void clusterThatDoesNotFormCausesAnExceptionOrAProblem() throws InterruptedException {

@@ -5,6 +5,7 @@ import io.arewealive.core.failover.lease.LeaseLosses;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +56,13 @@ public final class NodeLocks {
     public LockRequest request(String name, Duration atMost) {
         return new LockRequest(
                 context, waits, startup, releases, turns, this::newRequestId, name, HeldLock.requireTime(atMost));
+    }
+
+    /** Implements {@link io.arewealive.failover.Failover#wasLockedWithin}. */
+    public boolean wasHeldWithin(String name, Duration period, Duration atLeast) {
+        Instant start = context.clusterTime().minus(period);
+        return new LockHistory(name, context.records().recentChanges(LockRecords.LOCKS.key(name)))
+                .wasHeldSince(start, atLeast);
     }
 
     private String newRequestId() {

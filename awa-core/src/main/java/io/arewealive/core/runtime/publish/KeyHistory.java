@@ -158,6 +158,18 @@ public final class KeyHistory {
         }
     }
 
+    /** Returns all known changes of one key. */
+    public List<KvChange> ofKey(String key) {
+        lock.lock();
+        try {
+            return collect(key, floor, MAX_CHANGES).changes().stream()
+                    .filter(change -> change.key().equals(key))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Returns the known changes after a revision of keys with this prefix. */
     public KvChanges since(String prefix, long revision, int limit) {
         lock.lock();
