@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 /** The watchdog gives up on work that makes no progress. */
 class WatchdogTest {
 
-    private final Watchdog shortWatchdog = new Watchdog(Duration.ofMillis(50), () -> {});
-
     @Test
     void returnsTheResultOrException() throws Exception {
-        assertEquals(7, shortWatchdog.run(() -> 7));
+        var watchdog = new Watchdog(Duration.ofMinutes(1), () -> {});
+
+        assertEquals(7, watchdog.run(() -> 7));
 
         var failure = assertThrows(
                 IllegalStateException.class,
-                () -> shortWatchdog.run(() -> {
+                () -> watchdog.run(() -> {
                     throw new OutOfMemoryError("a length of two billion");
                 }));
         assertEquals("a length of two billion", failure.getCause().getMessage());
@@ -30,6 +30,7 @@ class WatchdogTest {
 
     @Test
     void givesUpStalledWorkWhichEndsAtItsNextHeartbeat() {
+        var shortWatchdog = new Watchdog(Duration.ofMillis(50), () -> {});
         var release = new CountDownLatch(1);
         var ended = new FutureTask<>(() -> "ended");
 
