@@ -19,7 +19,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** An annotated method of a bean. */
@@ -65,15 +64,7 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
     static <A extends Annotation> Map<Method, A> annotatedIn(Class<?> type, Class<A> annotationType) {
         MethodIntrospector.MetadataLookup<A> lookup =
                 method -> AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
-        return !isFrameworkClass(type) && isInspectable(type)
-                ? MethodIntrospector.selectMethods(type, lookup)
-                : Map.of();
-    }
-
-    /** Most beans are Spring's own, and inspecting their methods would slow down startup. A generated proxy may stand for any class. */
-    private static boolean isFrameworkClass(Class<?> type) {
-        return type.getName().startsWith("org.springframework.")
-                && !type.getName().contains(ClassUtils.CGLIB_CLASS_SEPARATOR);
+        return isInspectable(type) ? MethodIntrospector.selectMethods(type, lookup) : Map.of();
     }
 
     /** The methods of a library's bean may refer to optional classes that are missing. */
