@@ -9,8 +9,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.ComposablePointcut;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.aop.support.annotation.AnnotationMethodMatcher;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -26,7 +27,9 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     LeaderOnlyPostProcessor(ObjectProvider<TaskLifecycle> lifecycleBean) {
         this.lifecycleBean = lifecycleBean;
         MethodInterceptor interceptor = this::intercept;
-        advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LeaderOnly.class, true), interceptor);
+        var methods = new ComposablePointcut(
+                new AnnotatedClasses(LeaderOnly.class), new AnnotationMethodMatcher(LeaderOnly.class, true));
+        advisor = new DefaultPointcutAdvisor(methods, interceptor);
         setBeforeExistingAdvisors(true);
         setProxyTargetClass(true);
     }

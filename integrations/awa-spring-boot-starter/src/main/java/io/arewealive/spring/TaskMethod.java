@@ -62,9 +62,12 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
 
     /** Returns the methods with an annotation, including those that are invalid. */
     static <A extends Annotation> Map<Method, A> annotatedIn(Class<?> type, Class<A> annotationType) {
+        if (!new AnnotatedClasses(annotationType).matches(type) || !isInspectable(type)) {
+            return Map.of();
+        }
         MethodIntrospector.MetadataLookup<A> lookup =
                 method -> AnnotatedElementUtils.findMergedAnnotation(method, annotationType);
-        return isInspectable(type) ? MethodIntrospector.selectMethods(type, lookup) : Map.of();
+        return MethodIntrospector.selectMethods(type, lookup);
     }
 
     /** The methods of a library's bean may refer to optional classes that are missing. */

@@ -1,0 +1,42 @@
+package io.arewealive.spring;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import org.springframework.aop.ClassFilter;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Selects the classes that declare or inherit a method with an annotation. Spring's own search, which resolves bridge methods and generic types, is
+ * too slow to repeat for every bean at startup.
+ *
+ * @param annotation an annotation that is allowed only on methods, so that it cannot be a meta-annotation
+ */
+record AnnotatedClasses(Class<? extends Annotation> annotation) implements ClassFilter {
+
+    @Override
+    public boolean matches(Class<?> type) {
+        try {
+            return hasAnnotatedMethod(type);
+        } catch (IllegalStateException | LinkageError e) {
+            return true; // a class is missing, so Spring's search has to decide
+        }
+    }
+
+    private boolean hasAnnotatedMethod(Class<?> type) {
+        if (type.getName().startsWith("java.")) {
+            return false;
+        }
+        for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
+            if (method.isAnnotationPresent(annotation)) {
+                return true;
+            }
+        }
+        for (Class<?> implemented : type.getInterfaces()) {
+            if (hasAnnotatedMethod(implemented)) {
+                return true;
+            }
+        }
+        Class<?> parent = type.getSuperclass();
+        return parent != null && hasAnnotatedMethod(parent);
+    }
+}
