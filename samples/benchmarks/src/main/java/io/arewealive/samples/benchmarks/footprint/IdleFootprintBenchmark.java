@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures memory and CPU time without clients and writes: of servers that retain the default number of table changes, of embedded nodes, and
+ * Measures memory, threads and CPU time without clients and writes: of servers that retain the default number of table changes, of embedded nodes, and
  * of Hazelcast members. The clusters have three members each, and run at the same time.
  */
 public final class IdleFootprintBenchmark {
@@ -84,10 +84,14 @@ public final class IdleFootprintBenchmark {
         BenchmarkReport report = context.report();
         usage.forEach((name, cpu) -> report.addResult(name, "s", profile, cpu.secondsPerMinute()));
         report.addResult(MeasurementNames.IDLE_MEMORY, "MiB", profile, memory(withMaster));
+        report.addResult(MeasurementNames.IDLE_MEMORY_EMBEDDED, "MiB", profile, memory(embedded));
+        report.addResult(MeasurementNames.IDLE_THREADS_EMBEDDED, "threads", profile, threads(embedded));
         if (!hazelcast.isEmpty()) {
             List<Double> cpu = peerUsage.secondsPerMinute();
             usage.keySet().forEach(name -> report.addPeerResult(name, "s", "Hazelcast", cpu));
             report.addPeerResult(MeasurementNames.IDLE_MEMORY, "MiB", "Hazelcast", memory(hazelcast));
+            report.addPeerResult(MeasurementNames.IDLE_MEMORY_EMBEDDED, "MiB", "Hazelcast", memory(hazelcast));
+            report.addPeerResult(MeasurementNames.IDLE_THREADS_EMBEDDED, "threads", "Hazelcast", threads(hazelcast));
         }
     }
 
@@ -97,5 +101,13 @@ public final class IdleFootprintBenchmark {
             mebibytes.add(BenchmarkEnvironment.residentMebibytes(pid));
         }
         return mebibytes;
+    }
+
+    private static List<Double> threads(List<Long> pids) throws IOException {
+        List<Double> counts = new ArrayList<>();
+        for (long pid : pids) {
+            counts.add(BenchmarkEnvironment.threadCount(pid));
+        }
+        return counts;
     }
 }

@@ -8,6 +8,7 @@ import io.arewealive.samples.benchmarks.harness.CpuUsage;
 import io.arewealive.samples.benchmarks.harness.NetworkNamespaces;
 import io.arewealive.samples.benchmarks.harness.RecordedProcess;
 import io.arewealive.samples.benchmarks.harness.Wait;
+import io.arewealive.samples.benchmarks.report.BenchmarkEnvironment;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -244,17 +245,11 @@ public final class LargeClusterBenchmark {
         var used = new Resources(cpu.secondsPerMinute(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
-            used.threads().add(countThreads(process));
+            used.threads().add(BenchmarkEnvironment.threadCount(pid));
             used.sockets().add(countSockets(process));
             used.memory().add(proportionalMebibytes(process));
         }
         return used;
-    }
-
-    private static double countThreads(Path process) throws IOException {
-        try (Stream<Path> tasks = Files.list(process.resolve("task"))) {
-            return tasks.count();
-        }
     }
 
     private static double countSockets(Path process) throws IOException {

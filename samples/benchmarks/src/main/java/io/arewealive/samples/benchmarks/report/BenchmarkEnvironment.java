@@ -47,9 +47,18 @@ public record BenchmarkEnvironment(Instant date, int cores, double load, String 
 
     /** Returns the resident memory of a process. */
     public static double residentMebibytes(long pid) throws IOException {
+        return statusField(pid, "VmRSS") / 1024;
+    }
+
+    /** Returns the number of threads of a process, including the JVM's own. */
+    public static double threadCount(long pid) throws IOException {
+        return statusField(pid, "Threads");
+    }
+
+    private static double statusField(long pid, String name) throws IOException {
         return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
-                .mapToDouble(line -> Double.parseDouble(line.replaceAll("[^0-9]", "")) / 1024)
+                .filter(line -> line.startsWith(name + ":"))
+                .mapToDouble(line -> Double.parseDouble(line.replaceAll("[^0-9]", "")))
                 .findFirst()
                 .orElseThrow();
     }

@@ -70,6 +70,8 @@ public final class MeasurementNames {
     public static final String THROTTLED_PAUSE = "longest pause of the task while throttled";
     public static final String CONTAINER_CRASH_FAILOVER = "kill -9 of the container that leads, another acts";
     public static final String IDLE_CPU_EMBEDDED = "idle embedded node, CPU seconds a minute";
+    public static final String IDLE_MEMORY_EMBEDDED = "idle embedded node, resident memory";
+    public static final String IDLE_THREADS_EMBEDDED = "idle embedded node, threads of the process";
     public static final String SPRING_START = "start of a Spring Boot application with JPA";
     public static final String SPRING_JOINED = "start of a Spring Boot application with JPA, until its node has joined";
     public static final String FLOOR = "floor";

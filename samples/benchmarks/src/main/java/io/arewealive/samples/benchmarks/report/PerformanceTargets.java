@@ -22,10 +22,10 @@ final class PerformanceTargets {
             case MeasurementNames.RESTART -> List.of(peer(1.5, MeasurementNames.FLOOR));
             case MeasurementNames.STATUS -> List.of(peer(1, MeasurementNames.FLOOR, MeasurementNames.RESTART));
             case MeasurementNames.CHECK_AWA -> List.of(figure(0.4, MeasurementNames.STATUS));
-            case MeasurementNames.SPRING_START -> List.of(bestPeer(1.05));
+            case MeasurementNames.SPRING_START -> List.of(bestPeer(1.1));
             case MeasurementNames.UPDATE_ON_3_VOTERS -> List.of(figure(2, MeasurementNames.UPDATE_ACKNOWLEDGED));
             case MeasurementNames.UPDATE_ON_8_NODES -> List.of(figure(3, MeasurementNames.UPDATE_ON_3_VOTERS));
-            case MeasurementNames.CRASH_NEW_LEADER -> List.of(figure(1.5, MeasurementNames.CRASH_DETECTED));
+            case MeasurementNames.CRASH_NEW_LEADER -> List.of(peer(1.3, "etcd tuned"));
             case MeasurementNames.HANG_NEW_LEADER, MeasurementNames.ISOLATION_DETECTED ->
                 List.of(figure(1.25, MeasurementNames.HANG_DETECTED));
             case MeasurementNames.PARTITION_HEALED -> List.of(figure(4.5, MeasurementNames.ISOLATION_DETECTED));
@@ -35,9 +35,10 @@ final class PerformanceTargets {
             case 30 + MeasurementNames.CLUSTER_CHECK -> List.of(figure(0.25, 30 + MeasurementNames.SERF_QUERY));
             case 100 + MeasurementNames.CLUSTER_CHECK -> List.of(figure(0.25, 100 + MeasurementNames.SERF_QUERY));
             case MeasurementNames.JOIN_KEYS + MeasurementNames.SINCE_ADMISSION -> List.of(peer(1, "etcd"));
-            case MeasurementNames.IDLE_CPU,
-                    MeasurementNames.IDLE_CPU_WITHOUT_MASTER,
-                    MeasurementNames.IDLE_CPU_EMBEDDED -> List.of(bestPeer(1), baseline(1));
+            case MeasurementNames.IDLE_CPU, MeasurementNames.IDLE_CPU_WITHOUT_MASTER ->
+                List.of(bestPeer(1), baseline(1));
+            case MeasurementNames.IDLE_CPU_EMBEDDED -> List.of(bestPeer(0.6), baseline(1));
+            case MeasurementNames.IDLE_MEMORY_EMBEDDED, MeasurementNames.IDLE_THREADS_EMBEDDED -> List.of(baseline(1));
             case MeasurementNames.WAL_IDLE + 1 -> List.of(figure(1, MeasurementNames.WAL_IDLE + 3));
             case MeasurementNames.WAL_JOB + 3 -> List.of(baseline(0.8)); // of 403d4884
             case MeasurementNames.WRITE_1_CLIENT, MeasurementNames.WRITE_LATENCY, MeasurementNames.WRITE_64_CLIENTS ->

@@ -1,14 +1,11 @@
 package io.arewealive.samples.benchmarks.report;
 
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** The saved output of one run, formatted for the manual. */
+/** The saved output of one run. */
 final class PublishedRun {
 
     private final String name;
@@ -19,13 +16,17 @@ final class PublishedRun {
         this.lines = List.copyOf(lines);
     }
 
-    /** Returns a table row with the medians of AWA, and of the peers that have a measurement with the same name. */
-    String row(String label, String figure) {
-        String awa = medians(figure, "profile");
-        if (awa.isEmpty()) {
-            throw new IllegalArgumentException("the run " + name + " has no measurement \"" + figure + "\"");
-        }
-        return "| " + label + " | " + awa + " | " + medians(figure, "peer") + " |";
+    /** @param subject a profile of AWA, a peer, or {@code baseline} for the default profile of the earlier commit */
+    BenchmarkResult result(String subject, String measurement) {
+        Optional<BenchmarkResult> found = subject.equals("baseline")
+                ? find(measurement, "baselineProfile", "default")
+                : find(measurement, "profile", subject).or(() -> find(measurement, "peer", subject));
+        return found.orElseThrow(() -> new IllegalArgumentException(
+                "the run " + name + " has no measurement \"" + measurement + "\" for " + subject));
+    }
+
+    private Optional<BenchmarkResult> find(String measurement, String key, String subject) {
+        return RunResults.find(measurement, subject, ResultLines.parse(lines, key));
     }
 
     /** Returns the sentence that says how and where the run was measured. */
@@ -35,30 +36,9 @@ final class PublishedRun {
                         field("date").replaceFirst("T.*", ""),
                         field("commit"),
                         field("cores"),
-                        field("processor"),
+                        field("processor").replaceAll("\\((R|TM)\\)| Processor", ""),
                         field("java").replaceFirst("[-+].*", ""),
                         field("command"));
-    }
-
-    private String medians(String figure, String profileKey) {
-        return RunResults.named(figure, ResultLines.parse(lines, profileKey))
-                .map(result -> (result.profile().equals("default") ? "" : result.profile() + ": ") + median(result))
-                .collect(Collectors.joining("; "));
-    }
-
-    private static String median(BenchmarkResult result) {
-        double value = result.median();
-        return switch (result.unit()) {
-            case "ms" -> value < 1_000 ? number(value) + " ms" : number(value / 1_000) + " s";
-            case "us" -> number(value) + " µs";
-            case "s", "MiB" -> number(value) + " " + result.unit();
-            default -> number(value); // the label names the unit
-        };
-    }
-
-    private static String number(double value) {
-        String pattern = value < 1 ? "0.##" : value < 10 ? "0.#" : "#,##0";
-        return new DecimalFormat(pattern, DecimalFormatSymbols.getInstance(Locale.ROOT)).format(value);
     }
 
     private String field(String key) {

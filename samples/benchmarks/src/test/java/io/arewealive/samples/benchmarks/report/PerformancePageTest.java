@@ -12,63 +12,83 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PerformancePageTest {
 
+    private static final String PAGE = "<!-- table: failover from crash -->\nan old table\n<!-- end of table -->\n";
+
     @TempDir
-    Path results;
+    Path directory;
 
     @BeforeEach
     void saveRun() throws IOException {
         String environment = new BenchmarkEnvironment(Instant.EPOCH, 2, 0, "17.0.15+6", "Linux").json();
         Files.write(
-                results.resolve("crash.jsonl"),
+                Files.createDirectory(directory.resolve("results")).resolve("crash.jsonl"),
                 List.of(
                         "{\"command\":\"run --only=lead\",\"commit\":\"abc\",\"processor\":\"a CPU\"}",
                         ResultLines.format(takeover("default", 100, 125, 900), "profile", environment),
-                        ResultLines.format(takeover("etcd", 2_240), "peer", environment)));
+                        ResultLines.format(takeover("default", 250), "baselineProfile", environment),
+                        ResultLines.format(takeover("etcd tuned", 2_240), "peer", environment)));
     }
 
     private static BenchmarkResult takeover(String profile, int... millis) {
         return new BenchmarkResult(
-                "takeover",
+                "limit: takeover",
                 "ms",
                 profile,
                 IntStream.of(millis).asDoubleStream().boxed().toList());
     }
 
+    private String pageWith(String template) throws IOException {
+        Files.writeString(Files.createDirectories(directory.resolve("tables")).resolve("failover.txt"), template);
+        return PerformancePage.withTables(PAGE, directory);
+    }
+
     @Test
-    void replacesTheTableWithTheMediansAndTheirSource() {
-        String page = "<!-- table: crash\nA crash <= takeover\n-->\nan old table\n<!-- end of table -->\n";
-
+    void replacesTheTableWithTheMediansAndTheirSource() throws IOException {
         assertEquals("""
-                <!-- table: crash
-                A crash <= takeover
-                -->
+                <!-- table: failover from crash -->
 
-                | Measurement | AWA | For comparison |
-                |---|---|---|
-                | A crash | 125 ms | etcd: 2.2 s |
+                | A crash | 125 ms | 2.2 s |
 
                 Measured on 1970-01-01 at commit abc, with 2 cores (a CPU) and Java 17.0.15:
                 `run --only=lead`
 
                 <!-- end of table -->
-                """, PerformancePage.withTables(page, results));
+                """, pageWith("| A crash | {default: limit: takeover} | {etcd tuned: limit: takeover} |\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "min default, 100 ms",
+        "max default, 900 ms",
+        "sum default, 1.1 s",
+        "baseline, 250 ms",
+        "default / baseline, 0.50"
+    })
+    void computesOtherFigures(String subject, String expected) throws IOException {
+        assertEquals(
+                expected,
+                pageWith("{" + subject + ": limit: takeover}\n")
+                        .lines()
+                        .toList()
+                        .get(2));
     }
 
     @Test
-    void rejectsARowThatWasNotMeasured() {
-        String page = "<!-- table: crash\nA hang <= hang\n-->\n<!-- end of table -->\n";
+    void rejectsAFigureThatWasNotMeasured() {
+        var failure = assertThrows(IllegalArgumentException.class, () -> pageWith("{default: hang}"));
 
-        var failure = assertThrows(IllegalArgumentException.class, () -> PerformancePage.withTables(page, results));
-        assertEquals("the run crash has no measurement \"hang\"", failure.getMessage());
+        assertEquals("the run crash has no measurement \"hang\" for default", failure.getMessage());
     }
 
     @Test
     void manualShowsTheSavedRuns() throws IOException {
         String page = Files.readString(Path.of("../../docs/performance.md"));
 
-        assertEquals(PerformancePage.withTables(page, Path.of("results")), page, "run samples/benchmarks/run tables");
+        assertEquals(PerformancePage.withTables(page, Path.of("")), page, "run samples/benchmarks/run tables");
     }
 }
