@@ -12,10 +12,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Follows the states that a server writes to its log. Unlike a JMX connection, this costs the server nothing. */
+/**
+ * Follows the states that a server writes to its log. Unlike a JMX connection, this costs the server nothing. The first contact with another node is
+ * logged only at debug level.
+ */
 public final class ServerLog {
     private static final Pattern STATE =
             Pattern.compile("(\\S+) INFO +node=\\S+ (\\S+) (?:is|has) (online|suspect|offline|left)(: .*)?");
+    private static final Pattern FIRST_CONTACT = Pattern.compile("(\\S+) DEBUG +node=\\S+ event=\\d+ (\\S+) is online");
     private static final Pattern LEADER =
             Pattern.compile("\\S+ INFO +node=\\S+ (\\S+) is the (?:Raft )?leader in term \\d+");
 
@@ -53,6 +57,10 @@ public final class ServerLog {
         if (state.matches()) {
             latest.put(state.group(2), new Change(state.group(3), Instant.parse(state.group(1))));
             losses += state.group(3).equals("offline") ? 1 : 0;
+        }
+        Matcher contact = FIRST_CONTACT.matcher(line);
+        if (contact.matches() && since(contact.group(2), "online").isEmpty()) {
+            latest.put(contact.group(2), new Change("online", Instant.parse(contact.group(1))));
         }
         if (line.contains("failure detection is ")) {
             isSlowedDown = line.contains("slowed down");

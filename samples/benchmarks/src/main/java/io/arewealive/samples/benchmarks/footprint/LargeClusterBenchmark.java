@@ -86,6 +86,7 @@ public final class LargeClusterBenchmark {
         }
 
         void measure(Optional<NetworkNamespaces> network) throws IOException, InterruptedException {
+            running.forEach(server -> server.setEnvironment("AWA_LOG_LEVEL", "debug"));
             cluster.launch("--first");
             report(MeasurementNames.CLUSTER_FORMATION, "ms", List.of(await(Instant.now(), running, running, ONLINE)));
             report(MeasurementNames.CLUSTER_FALSE_ALARMS, "alarms", List.of((double)
