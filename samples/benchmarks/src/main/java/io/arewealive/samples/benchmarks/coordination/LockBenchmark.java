@@ -5,6 +5,7 @@ import io.arewealive.samples.benchmarks.cluster.ServiceCluster;
 import io.arewealive.samples.benchmarks.cluster.ZooKeeperCluster;
 import io.arewealive.samples.benchmarks.harness.BenchmarkContext;
 import io.arewealive.samples.benchmarks.harness.CpuMonitor;
+import io.arewealive.samples.benchmarks.harness.WarmUp;
 import io.arewealive.samples.benchmarks.report.MeasurementNames;
 import io.arewealive.samples.benchmarks.report.Rounds;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.function.Supplier;
 public final class LockBenchmark {
 
     private static final int THREADS = 64;
-    private static final Duration WARM_UP = Duration.ofSeconds(20);
     private static final Duration ROUND = Duration.ofSeconds(1);
 
     private final BenchmarkContext context;
@@ -75,10 +75,12 @@ public final class LockBenchmark {
 
     private Rounds measureRounds(String prefix, Supplier<CommandProcess> leader, Supplier<CommandProcess> follower)
             throws IOException, InterruptedException {
-        for (Supplier<CommandProcess> client : List.of(leader, follower)) {
-            rate(client.get(), THREADS, WARM_UP);
-            rate(client.get(), 1, ROUND);
-        }
+        WarmUp.run(time -> {
+            for (Supplier<CommandProcess> client : List.of(leader, follower)) {
+                rate(client.get(), THREADS, time.dividedBy(4));
+                rate(client.get(), 1, time.dividedBy(4));
+            }
+        });
         CpuMonitor.awaitIdle();
         var rounds = new Rounds();
         for (int round = 0; round < context.rounds(); round++) {
