@@ -79,6 +79,10 @@ public final class StatusAssembler {
     private volatile AssembledStatus last = new AssembledStatus(null, List.of(), null);
 
     private volatile @Nullable Leaderships lastLeaderships;
+    private volatile @Nullable ShownStatus lastShown;
+
+    /** A status as {@link ShownProblems} shows it, and its sources. Callers rely on getting the same object while nothing changes. */
+    private record ShownStatus(ClusterStatus observed, RecordSnapshot records, ClusterStatus shown) {}
 
     /** The rows of the leaderships and their sources. Predicting their successors takes longer than the rest of a status. */
     private record Leaderships(RecordSnapshot records, ClusterStatus status, List<LeadershipStatus> rows) {}
@@ -161,9 +165,17 @@ public final class StatusAssembler {
         return problems;
     }
 
+    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
     private ClusterStatus shown(ClusterStatus status, List<Problem> added) {
         Sections sections = sections(status, added, now -> jobs(now, status));
-        return ShownProblems.of(assemble(status, added, sections), records.snapshot());
+        ClusterStatus observed = assemble(status, added, sections);
+        RecordSnapshot now = records.snapshot();
+        ShownStatus known = lastShown;
+        if (known == null || known.observed() != observed || known.records() != now) {
+            known = new ShownStatus(observed, now, ShownProblems.of(observed, now));
+            lastShown = known;
+        }
+        return known.shown();
     }
 
     private static Problem outdated(String viewer, Duration age) {
@@ -214,7 +226,7 @@ public final class StatusAssembler {
                 .with(Section.PACKAGES, packages);
     }
 
-    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
+    @SuppressWarnings("ReferenceEquality") // as above
     private ClusterStatus assemble(ClusterStatus status, List<Problem> added, Sections sections) {
         if (added.isEmpty() && sections.equals(status.sections())) {
             return status;

@@ -15,6 +15,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.node.Votes;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.RemedyStyle;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -72,6 +73,20 @@ public class StatusAssemblerTest {
         assertSame(shown, statusAssembler.status(), "the status is assembled once per snapshot");
         threads.failed("awa-snmp-db-1", new AssertionError("planted"));
         assertEquals(3, statusAssembler.status().problems().size());
+    }
+
+    /** The SNMP agent and the MBeans index a status again whenever they get a new object. */
+    @Test
+    void returnsTheSameObjectWhileAProblemIsHeldBack() {
+        var skipped = new Problem(ProblemCode.TASK_SKIPPED, Severity.WARNING, "db-1", "it is skipped", "check it");
+        statusAssembler.setProblems("tasks", List.of(skipped));
+
+        ClusterStatus shown = statusAssembler.status();
+
+        assertEquals(List.of(Severity.INFO), severities(shown));
+        assertSame(shown, statusAssembler.status());
+        statusAssembler.setProblems("tasks", List.of());
+        assertEquals(List.of(), statusAssembler.status().problems());
     }
 
     @Test
