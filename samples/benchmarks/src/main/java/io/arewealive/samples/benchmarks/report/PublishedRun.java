@@ -16,11 +16,10 @@ final class PublishedRun {
         this.lines = List.copyOf(lines);
     }
 
-    /** @param subject a profile of AWA, a peer, or {@code baseline} for the default profile of the earlier commit */
+    /** @param subject a profile of AWA or a peer */
     BenchmarkResult result(String subject, String measurement) {
-        Optional<BenchmarkResult> found = subject.equals("baseline")
-                ? find(measurement, "baselineProfile", "default")
-                : find(measurement, "profile", subject).or(() -> find(measurement, "peer", subject));
+        Optional<BenchmarkResult> found =
+                find(measurement, "profile", subject).or(() -> find(measurement, "peer", subject));
         return found.orElseThrow(() -> new IllegalArgumentException(
                 "the run " + name + " has no measurement \"" + measurement + "\" for " + subject));
     }

@@ -8,17 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Markdown table with placeholders for the results of one run. A subject is a profile of AWA, a peer, or {@code baseline}.
+ * A Markdown table with placeholders for the results of one run. A subject is a profile of AWA or a peer.
  *
  * <ul>
  *   <li><code>{SUBJECT: MEASUREMENT}</code> is the median.
- *   <li><code>{max SUBJECT: MEASUREMENT}</code> is the maximum. {@code min} and {@code sum} work in the same way.
+ *   <li><code>{max SUBJECT: MEASUREMENT}</code> is the maximum.
  *   <li><code>{SUBJECT / SUBJECT: MEASUREMENT}</code> is the ratio of two medians.
  * </ul>
  */
 record TableTemplate(String text) {
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(min |max |sum |)([^}]*?): ([^}]*)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(max |)([^}]*?): ([^}]*)}");
 
     String fill(PublishedRun run) {
         return PLACEHOLDER.matcher(text).replaceAll(found -> Matcher.quoteReplacement(value(found, run)));
@@ -33,14 +33,7 @@ record TableTemplate(String text) {
                     result.median()
                             / run.result(subjects[1], placeholder.group(3)).median());
         }
-        double value = switch (placeholder.group(1).strip()) {
-            case "min" -> result.minimum();
-            case "max" -> result.maximum();
-            case "sum" ->
-                result.values().stream().mapToDouble(Double::doubleValue).sum();
-            default -> result.median();
-        };
-        return withUnit(value, result.unit());
+        return withUnit(placeholder.group(1).isEmpty() ? result.median() : result.maximum(), result.unit());
     }
 
     private static String withUnit(double value, String unit) {

@@ -62,13 +62,7 @@ class PerformancePageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "min default, 100 ms",
-        "max default, 900 ms",
-        "sum default, 1.1 s",
-        "baseline, 250 ms",
-        "default / baseline, 0.50"
-    })
+    @CsvSource({"max default, 900 ms", "default / etcd tuned, 0.06"})
     void computesOtherFigures(String subject, String expected) throws IOException {
         assertEquals(
                 expected,
