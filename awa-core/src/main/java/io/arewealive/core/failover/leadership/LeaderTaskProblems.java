@@ -51,6 +51,9 @@ public final class LeaderTaskProblems {
                 }
             }
         });
+        if (failed.isEmpty()) {
+            return problems; // every read of the status comes here, and the node table may be large
+        }
         for (NodeStatus node : status.nodes()) {
             SortedMap<String, Candidate> tasks = failed.get(node.id());
             if (tasks != null && node.state() == NodeState.ONLINE) {
