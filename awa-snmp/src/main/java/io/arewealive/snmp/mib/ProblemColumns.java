@@ -23,7 +23,7 @@ final class ProblemColumns {
                         Leaf.of(4, "awaProblemSubject", column("subject")),
                         Leaf.of(5, "awaProblemMessage", column("message")),
                         Leaf.of(6, "awaProblemRemedy", column("remedy"))),
-                view -> Rows.numbered(view.status().problems()));
+                View::problems);
     }
 
     static Table<ProblemCode> codes() {

@@ -1,11 +1,12 @@
 package io.arewealive.snmp.mib;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * The rows of a table at one moment, ordered by number. Immutable.
@@ -14,23 +15,22 @@ import java.util.function.ToLongFunction;
  */
 public final class Rows<R> {
 
-    private final IntToLongFunction indexes;
+    private final long[] indexes;
     private final List<R> rows;
 
-    private Rows(IntToLongFunction indexes, List<R> rows) {
+    private Rows(long[] indexes, List<R> rows) {
         this.indexes = indexes;
         this.rows = rows;
     }
 
     /** Creates a table from rows that are already ordered by number. */
     public static <R> Rows<R> ascending(List<R> rows, ToLongFunction<R> index) {
-        long[] indexes = rows.stream().mapToLong(index).toArray();
-        return new Rows<>(position -> indexes[position], List.copyOf(rows));
+        return new Rows<>(rows.stream().mapToLong(index).toArray(), List.copyOf(rows));
     }
 
-    /** Creates a table whose rows are numbered from 1 in this order. This takes constant time if the list is immutable. */
+    /** Creates a table whose rows are numbered from 1 in this order. */
     static <R> Rows<R> numbered(List<R> rows) {
-        return new Rows<>(position -> position + 1L, List.copyOf(rows));
+        return new Rows<>(LongStream.rangeClosed(1, rows.size()).toArray(), List.copyOf(rows));
     }
 
     /** Creates a table from rows with different names, numbered by {@link NameIndexes}. */
@@ -42,12 +42,12 @@ public final class Rows<R> {
 
     /** Returns the number of rows. */
     public int size() {
-        return rows.size();
+        return indexes.length;
     }
 
     /** Returns the number of the row at this position. */
     public long index(int position) {
-        return indexes.applyAsLong(position);
+        return indexes[position];
     }
 
     /** Returns the row at this position. */
@@ -57,22 +57,12 @@ public final class Rows<R> {
 
     /** Returns the position of the row with this number; negative if there is none. */
     public int positionOf(long index) {
-        int position = positionAfter(index) - 1;
-        return position >= 0 && index(position) == index ? position : -1;
+        return Arrays.binarySearch(indexes, index);
     }
 
     /** Returns the position of the first row with a greater number; {@link #size()} if there is none. */
     public int positionAfter(long index) {
-        int low = 0;
-        int high = size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (index(middle) <= index) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        int position = positionOf(index);
+        return position >= 0 ? position + 1 : -position - 1;
     }
 }

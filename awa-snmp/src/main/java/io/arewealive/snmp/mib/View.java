@@ -10,6 +10,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.node.NodeChange;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
 import io.arewealive.status.Summary;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.time.Instant;
  * @param actions the pending and failed actions, by number
  * @param checks the results of scheduled checks, by number
  * @param jobs the scheduled jobs, by number
+ * @param problems the problems, the most severe first
  * @param changes the newest changes of the node table, by version
  * @param events the newest events of the cluster, by number
  * @param asked when the request arrived
@@ -42,6 +44,7 @@ public record View(
         Rows<ActionStatus> actions,
         Rows<CheckStatus> checks,
         Rows<JobColumns.ObservedJob> jobs,
+        Rows<Problem> problems,
         Rows<NodeChange> changes,
         Rows<Event> events,
         Instant asked) {
@@ -59,6 +62,7 @@ public record View(
                 Rows.ascending(status.sections().of(Section.ACTIONS), ActionStatus::id),
                 Rows.named(status.sections().of(Section.CHECKS), CheckStatus::subject),
                 JobColumns.rows(status),
+                Rows.numbered(status.problems()),
                 changes,
                 events,
                 asked);
@@ -77,6 +81,7 @@ public record View(
                 actions,
                 checks,
                 jobs,
+                problems,
                 otherChanges,
                 otherEvents,
                 otherwiseAsked);
