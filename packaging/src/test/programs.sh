@@ -15,6 +15,8 @@ touch /run/awa/flag
 rm /run/awa/flag
 setsid timeout -s KILL 5 bash -c 'sleep 0.1'
 cp /bin/sleep /tmp/feed
+chown "$(id -u):$(id -g)" /tmp/feed
+if [ "$(id -u)" != 0 ] && chown root /tmp/feed; then exit 1; fi
 /tmp/feed 60 &
 until pgrep -x feed; do sleep 0.1; done
 pkill -x feed
