@@ -6,12 +6,16 @@ import java.net.DatagramSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The address at which other machines reach this one.
@@ -63,14 +67,14 @@ public record OwnAddress(String text, String why) {
 
     /**
      * Returns all addresses of this machine that other machines may reach: IPv4 first, and otherwise in the order of the network
-     * interfaces.
+     * interfaces. On each interface, the host's own address comes before virtual IP addresses.
      */
     public static List<String> all() {
         try {
             return NetworkInterface.networkInterfaces()
                     .filter(OwnAddress::isUsable)
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                    .flatMap(NetworkInterface::inetAddresses)
+                    .flatMap(OwnAddress::addressesOf)
                     .filter(address -> !address.isLinkLocalAddress())
                     .sorted(Comparator.comparing(address -> !(address instanceof Inet4Address)))
                     .map(OwnAddress::plain)
@@ -78,6 +82,28 @@ public record OwnAddress(String text, String why) {
         } catch (SocketException e) {
             return List.of();
         }
+    }
+
+    /**
+     * Java cannot tell a virtual IP address from the host's own. But a virtual one often has no network of its own (/32 or /128), and it
+     * is usually added later. On Linux, Java lists the newest IPv4 address of an interface first.
+     */
+    private static Stream<InetAddress> addressesOf(NetworkInterface network) {
+        Deque<InterfaceAddress> oldestFirst = new ArrayDeque<>();
+        for (InterfaceAddress each : network.getInterfaceAddresses()) {
+            if (each.getAddress() instanceof Inet4Address) {
+                oldestFirst.addFirst(each);
+            } else {
+                oldestFirst.addLast(each);
+            }
+        }
+        return oldestFirst.stream()
+                .sorted(Comparator.comparing(OwnAddress::isSingleHost))
+                .map(InterfaceAddress::getAddress);
+    }
+
+    private static boolean isSingleHost(InterfaceAddress address) {
+        return address.getNetworkPrefixLength() == address.getAddress().getAddress().length * Byte.SIZE;
     }
 
     /** Returns the address of this machine to which a host name or address refers; empty if it refers to another machine. */
