@@ -43,6 +43,10 @@ final class AllProblems {
             String word = input.next();
             if (word.equals("undeployed")) {
                 beans.close();
+            } else if (word.equals("without-node-beans")) {
+                beans.close();
+                context.settings.put("awa.jmx.node-beans", "0");
+                beans = new JmxExtension().open(context);
             } else {
                 mode = word;
             }

@@ -30,7 +30,7 @@ def check_all(severity: str) -> None:
             found = [name for name in names if re.search(rf"(?<![\w-]){text}(?![\w-])", name)]
             assert len(found) == 1, (kind, severity, code, found)
         assert 'insecure: insecure: Müller\'s "disk" is full' in "\n".join(names), names
-        assert not any("the cluster has" in name for name in names), names
+        assert not any("the cluster has" in name or "nodes offline" in name for name in names), names
         print(f"{kind}: one alarm for each code as {severity}")
 
 
@@ -107,6 +107,12 @@ show("warning")
 check_all("warning")
 show("empty")
 check_silent("for the expected cluster")
+
+show("without-node-beans")
+show("critical")
+wait("an alarm for a node without an MBean", lambda: any("1 nodes offline" in name for name in open_problems("JMX")), 60)
+print("one alarm for offline nodes that have no trigger of their own")
+show("empty")
 
 show("undeployed")
 wait("an alarm for a JVM without AWA", lambda: open_problems("JMX") == ["AWA: the JVM answers, but AWA does not run in it"], 60)

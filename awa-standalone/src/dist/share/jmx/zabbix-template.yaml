@@ -411,6 +411,16 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'Nodes of the table: offline.'
+            - uuid: 2e9c7b828df9413388bb357fc5d12d1b
+              name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: nodes without an MBean'
+              type: JMX
+              key: 'jmx["{#JMXOBJ}",NodesWithoutBean]'
+              tags: [{tag: component, value: cluster}, {tag: component, value: awa}]
+              delay: 1m
+              jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
+              username: '{$AWA.JMX.USER}'
+              password: '{$AWA.JMX.PASSWORD}'
+              description: 'Nodes beyond the limit awa.jmx.node-beans. They have no trigger of their own, so one trigger counts the offline nodes.'
             - uuid: e717e30d2f30445b9d2f9fb9e450318d
               name: 'Cluster {#JMXCLUSTER} seen by {#JMXNODE}: alarm of offline nodes'
               type: DEPENDENT
@@ -485,7 +495,7 @@ zabbix_export:
               recovery_expression: 'find(/AWA by JMX/awa.synced.alarm[{#JMXCLUSTER},{#JMXNODE}],,"regexp","^(ok|unknown)$")=1'
               manual_close: 'YES'
             - uuid: 6097eba97ba54a53a367e48738ba3c35
-              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesOffline],30s)>0 and count(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}],#2,"ne","ok")=2'
+              expression: 'min(/AWA by JMX/jmx["{#JMXOBJ}",NodesOffline],30s)>0 and count(/AWA by JMX/awa.offline.alarm[{#JMXCLUSTER},{#JMXNODE}],#2,"ne","ok")=2 and last(/AWA by JMX/jmx["{#JMXOBJ}",NodesWithoutBean])>0'
               name: 'Cluster {#JMXCLUSTER}: {ITEM.LASTVALUE1} nodes offline, as {#JMXNODE} sees it'
               opdata: 'Latest poll: {{ITEM.LASTVALUE2}.regsub("(.*)", "\1")}'
               priority: HIGH
