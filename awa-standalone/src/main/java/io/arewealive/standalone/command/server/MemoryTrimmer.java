@@ -3,6 +3,7 @@ package io.arewealive.standalone.command.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.arewealive.core.base.thread.Threads;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,21 +14,42 @@ import java.util.concurrent.TimeUnit;
  * <p>The serial collector shrinks the heap only during a full collection, which may never happen on an idle server. Until the first run,
  * the heap grows in large steps, as configured by the launch script: otherwise a start, or a join that fetches many changes, would cause
  * one full collection after the other. From then on, little free memory is kept.
+ *
+ * <p>A full collection stops all threads. On an overloaded machine, the pause can last long enough for the node to lose its leases, so the
+ * collection is postponed until the process gets enough CPU time.
  */
 final class MemoryTrimmer implements AutoCloseable {
 
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(20);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(20);
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final int MIN_GROWTH_PERCENT = 25;
 
+    /** The approximate CPU time of a full collection in an idle server. */
+    private static final Duration TRIAL_CPU_TIME = Duration.ofMillis(50);
+
+    private static final Duration MAX_TRIAL_DURATION = Duration.ofMillis(150);
+
+    /** The result of one attempt. */
+    enum Result {
+        TRIMMED,
+        NOT_NEEDED,
+        POSTPONED
+    }
+
     private final CountDownLatch stop = new CountDownLatch(1);
+    private final long minHeapBytes;
     private long lastHeapBytes;
 
-    private MemoryTrimmer() {}
+    /** Creates a trimmer for a heap that cannot shrink below the given size. */
+    MemoryTrimmer(long minHeapBytes) {
+        this.minHeapBytes = minHeapBytes;
+    }
 
     /** Starts the thread, which runs soon after the start and then every ten minutes. */
     static MemoryTrimmer begin(Threads threads) {
-        var trimmer = new MemoryTrimmer();
+        var trimmer = new MemoryTrimmer(
+                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
         threads.restarting("awa-memory-trimmer", trimmer::run).start();
         return trimmer;
     }
@@ -38,9 +60,10 @@ final class MemoryTrimmer implements AutoCloseable {
                 return;
             }
             reduceFreeHeap();
+            Duration delay;
             do {
-                trim();
-            } while (!stop.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+                delay = trim() == Result.POSTPONED ? RETRY_DELAY : INTERVAL;
+            } while (!stop.await(delay.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -61,12 +84,37 @@ final class MemoryTrimmer implements AutoCloseable {
         }
     }
 
-    private void trim() {
-        Runtime memory = Runtime.getRuntime();
-        if (memory.totalMemory() * 100 > lastHeapBytes * (100 + MIN_GROWTH_PERCENT)) {
-            System.gc();
-            lastHeapBytes = memory.totalMemory();
+    /** Runs a full collection if the heap has grown and the machine is not overloaded. */
+    Result trim() {
+        long heapBytes = Runtime.getRuntime().totalMemory();
+        if (heapBytes <= minHeapBytes || heapBytes * 100 <= lastHeapBytes * (100 + MIN_GROWTH_PERCENT)) {
+            return Result.NOT_NEEDED;
         }
+        if (isStarved()) {
+            return Result.POSTPONED;
+        }
+        System.gc();
+        lastHeapBytes = Runtime.getRuntime().totalMemory();
+        return Result.TRIMMED;
+    }
+
+    /**
+     * Spends the CPU time of a collection without stopping other threads, and returns whether that takes too long. The load average would not
+     * do: it lags by a minute, and does not reflect the limits of a container.
+     */
+    private static boolean isStarved() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        if (!threads.isCurrentThreadCpuTimeSupported()) {
+            return false;
+        }
+        long startNanos = System.nanoTime();
+        long startCpuNanos = threads.getCurrentThreadCpuTime(); // negative if the measurement is disabled
+        while (startCpuNanos >= 0 && threads.getCurrentThreadCpuTime() - startCpuNanos < TRIAL_CPU_TIME.toNanos()) {
+            if (System.nanoTime() - startNanos > MAX_TRIAL_DURATION.toNanos()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

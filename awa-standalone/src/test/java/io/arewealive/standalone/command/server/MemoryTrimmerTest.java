@@ -1,0 +1,56 @@
+package io.arewealive.standalone.command.server;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.arewealive.standalone.command.server.MemoryTrimmer.Result;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** When the server pauses for a full collection in order to return memory. */
+class MemoryTrimmerTest {
+
+    private static final int SPINNING_THREADS_PER_CORE = 10;
+
+    @Test
+    void doesNotCollectIfTheHeapCannotShrink() {
+        try (var trimmer = new MemoryTrimmer(Runtime.getRuntime().maxMemory())) {
+            assertEquals(Result.NOT_NEEDED, trimmer.trim());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void postponesTheCollectionUntilTheMachineIsNoLongerOverloaded() throws InterruptedException {
+        try (var trimmer = new MemoryTrimmer(0)) {
+            assertEquals(Result.POSTPONED, trimDuringOverload(trimmer));
+
+            await().atMost(Duration.ofMinutes(2)).until(() -> trimmer.trim() == Result.TRIMMED);
+        }
+    }
+
+    private static Result trimDuringOverload(MemoryTrimmer trimmer) throws InterruptedException {
+        int count = SPINNING_THREADS_PER_CORE * Runtime.getRuntime().availableProcessors();
+        var started = new CountDownLatch(count);
+        var isOver = new AtomicBoolean();
+        try {
+            for (int i = 0; i < count; i++) {
+                new Thread(() -> spin(started, isOver), "spin-" + i).start();
+            }
+            started.await();
+            return trimmer.trim();
+        } finally {
+            isOver.set(true);
+        }
+    }
+
+    private static void spin(CountDownLatch started, AtomicBoolean isOver) {
+        started.countDown();
+        while (!isOver.get()) {
+            Thread.onSpinWait();
+        }
+    }
+}
