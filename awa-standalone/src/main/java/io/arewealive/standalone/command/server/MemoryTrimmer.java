@@ -38,18 +38,11 @@ final class MemoryTrimmer implements AutoCloseable {
     }
 
     private final CountDownLatch stop = new CountDownLatch(1);
-    private final long minHeapBytes;
     private long lastHeapBytes;
-
-    /** Creates a trimmer for a heap that cannot shrink below the given size. */
-    MemoryTrimmer(long minHeapBytes) {
-        this.minHeapBytes = minHeapBytes;
-    }
 
     /** Starts the thread, which runs soon after the start and then every ten minutes. */
     static MemoryTrimmer begin(Threads threads) {
-        var trimmer = new MemoryTrimmer(
-                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
+        var trimmer = new MemoryTrimmer();
         threads.restarting("awa-memory-trimmer", trimmer::run).start();
         return trimmer;
     }
@@ -60,9 +53,11 @@ final class MemoryTrimmer implements AutoCloseable {
                 return;
             }
             reduceFreeHeap();
+            long minHeapBytes =
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit();
             Duration delay;
             do {
-                delay = trim() == Result.POSTPONED ? RETRY_DELAY : INTERVAL;
+                delay = trim(minHeapBytes) == Result.POSTPONED ? RETRY_DELAY : INTERVAL;
             } while (!stop.await(delay.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -84,8 +79,8 @@ final class MemoryTrimmer implements AutoCloseable {
         }
     }
 
-    /** Runs a full collection if the heap has grown and the machine is not overloaded. */
-    Result trim() {
+    /** Runs a full collection if the heap has grown beyond its minimum size and the machine is not overloaded. */
+    Result trim(long minHeapBytes) {
         long heapBytes = Runtime.getRuntime().totalMemory();
         if (heapBytes <= minHeapBytes || heapBytes * 100 <= lastHeapBytes * (100 + MIN_GROWTH_PERCENT)) {
             return Result.NOT_NEEDED;

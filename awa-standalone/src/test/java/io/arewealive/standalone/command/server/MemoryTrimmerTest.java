@@ -17,18 +17,18 @@ class MemoryTrimmerTest {
 
     @Test
     void doesNotCollectIfTheHeapCannotShrink() {
-        try (var trimmer = new MemoryTrimmer(Runtime.getRuntime().maxMemory())) {
-            assertEquals(Result.NOT_NEEDED, trimmer.trim());
+        try (var trimmer = new MemoryTrimmer()) {
+            assertEquals(Result.NOT_NEEDED, trimmer.trim(Runtime.getRuntime().maxMemory()));
         }
     }
 
     @Test
     @Tag("slow")
     void postponesTheCollectionUntilTheMachineIsNoLongerOverloaded() throws InterruptedException {
-        try (var trimmer = new MemoryTrimmer(0)) {
+        try (var trimmer = new MemoryTrimmer()) {
             assertEquals(Result.POSTPONED, trimDuringOverload(trimmer));
 
-            await().atMost(Duration.ofMinutes(2)).until(() -> trimmer.trim() == Result.TRIMMED);
+            await().atMost(Duration.ofMinutes(2)).until(() -> trimmer.trim(0) == Result.TRIMMED);
         }
     }
 
@@ -41,7 +41,7 @@ class MemoryTrimmerTest {
                 new Thread(() -> spin(started, isOver), "spin-" + i).start();
             }
             started.await();
-            return trimmer.trim();
+            return trimmer.trim(0);
         } finally {
             isOver.set(true);
         }
