@@ -40,6 +40,7 @@ final class LeaseLedger {
         private final Epoch epoch;
         private final long token;
         private long durationNanos;
+        private long lastConfirmedRequestNanos;
         private long promisedUntilNanos;
         private long endedNanos = Long.MAX_VALUE;
         private boolean hasExpired;
@@ -110,6 +111,7 @@ final class LeaseLedger {
 
     /** The store counts whole milliseconds. */
     private void confirmed(Lease lease, long sentNanos) {
+        lease.lastConfirmedRequestNanos = Math.max(lease.lastConfirmedRequestNanos, sentNanos);
         grantedUntilByToken.merge(lease.token, sentNanos + lease.durationNanos, Math::max);
         lease.promisedUntilNanos =
                 Math.max(lease.promisedUntilNanos, sentNanos + lease.durationNanos - Simulation.MILLI);
@@ -164,19 +166,26 @@ final class LeaseLedger {
                 .map(stored -> stored.timeToLive().toNanos());
     }
 
-    /** A holder that shortens its lease gives up what was promised before. */
+    /**
+     * A holder that shortens its lease gives up what was promised before. A longer duration also applies to earlier renewals, because their answers
+     * may reach the holder after that of the change.
+     */
     private void followDuration(SimHost host, Lease lease, long number) {
         if (!lease.mayChange) {
             return;
         }
         storedNanos(host, number).filter(any -> lease.epoch.equals(host.epoch)).forEach(nanos -> {
-            simulation.trace.reached("held lease lengthened", nanos > lease.durationNanos);
+            boolean isLengthened = nanos > lease.durationNanos;
+            simulation.trace.reached("held lease lengthened", isLengthened);
             if (nanos < lease.durationNanos) {
                 simulation.trace.reached("held lease shortened", true);
                 lease.promisedUntilNanos = 0;
                 grantedUntilByToken.put(lease.token, simulation.cluster.nanos() + nanos);
             }
             lease.durationNanos = nanos;
+            if (isLengthened) {
+                confirmed(lease, lease.lastConfirmedRequestNanos);
+            }
         });
     }
 
