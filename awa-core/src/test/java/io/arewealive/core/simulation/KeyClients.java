@@ -140,7 +140,7 @@ final class KeyClients {
     private void answered(Call call, Object answer) {
         History history = histories.computeIfAbsent(call.epoch(), first -> new History());
         long now = simulation.cluster.nanos();
-        if (answer instanceof Outcome.Unknown && simulation.random.nextInt(5) > 0) {
+        if (answer instanceof Outcome.Unknown && !isStopping && simulation.random.nextInt(5) > 0) {
             simulation.trace.reached("request repeated after an unknown outcome", true);
             attempt(call, anyHost(), true);
             return;
@@ -159,6 +159,7 @@ final class KeyClients {
         next(call.client());
     }
 
+    /** Waits for the current attempts and repeats none, because no node may be left that could answer. */
     void check() {
         isStopping = true;
         simulation.cluster.runUntil(Progress.LIMIT, "all requests are answered", () -> clients == 0);
