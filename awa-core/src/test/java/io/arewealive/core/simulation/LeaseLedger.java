@@ -189,14 +189,19 @@ final class LeaseLedger {
         });
     }
 
-    /** Requires that a leader that has applied all committed entries plans to end no lease early. Most would be renewed before it did. */
+    /**
+     * Requires that a leader that has applied all committed entries plans to end no lease early. Most would be renewed before it did. A lease that
+     * has ended in this step still has a timer; {@link #changed} checks its end.
+     */
     void checkTimers(SimHost leader) {
         NodeMachine machine = leader.machine.orElseThrow();
         current.forEach((number, lease) -> followDuration(leader, lease, number));
         current.forEach((number, lease) -> machine.leaseEndNanos(number)
                 .ifPresent(end -> check(
                         lease,
-                        !lease.epoch.equals(machine.epoch()) || leader.trueNanos(end) >= lease.promisedUntilNanos,
+                        !lease.epoch.equals(machine.epoch())
+                                || leader.trueNanos(end) >= lease.promisedUntilNanos
+                                || storedNanos(leader, number).findAny().isEmpty(),
                         "the timer of the leader is too short")));
     }
 
