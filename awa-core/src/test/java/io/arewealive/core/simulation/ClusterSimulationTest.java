@@ -118,5 +118,7 @@ class ClusterSimulationTest {
         LongUnaryOperator digest = seed -> new Simulation(seed, Trace.Detail.DIGEST).run().trace.digest;
         assertEquals(digest.applyAsLong(1), digest.applyAsLong(1));
         assertNotEquals(digest.applyAsLong(1), digest.applyAsLong(2));
+        long seedWithRetriedLockReleases = 100_731;
+        assertEquals(digest.applyAsLong(seedWithRetriedLockReleases), digest.applyAsLong(seedWithRetriedLockReleases));
     }
 }

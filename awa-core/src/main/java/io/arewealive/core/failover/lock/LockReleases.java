@@ -6,6 +6,8 @@ import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,8 +25,8 @@ final class LockReleases {
     private final Runnable wake;
     private final Set<Release> open = ConcurrentHashMap.newKeySet();
 
-    /** The open releases without a pending write. */
-    private final Set<Release> waiting = ConcurrentHashMap.newKeySet();
+    /** The open releases without a pending write. They are retried in order, so that a simulation can be replayed from its seed. */
+    private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /** When to close the locks that are kept for less than the shortest lease. */
     private final Map<HeldLock, Long> delayed = new ConcurrentHashMap<>();
