@@ -44,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -257,6 +258,15 @@ class NodeLocksTest {
     }
 
     @Test
+    void callerDoesNotGetALockThatTheClusterMayHaveForgotten() {
+        duringWrite = () -> freshness.leasesLost(nanos);
+
+        assertEquals(Optional.empty(), attempt(TIME));
+
+        assertEquals(List.of(), store.leases(1));
+    }
+
+    @Test
     void lockEndsWhenTheClusterMayHaveForgottenIt() {
         ClusterLock lock = attempt(TIME).orElseThrow();
 
@@ -369,6 +379,30 @@ class NodeLocksTest {
     }
 
     @Test
+    void runningTaskIsUnfinishedUnlessItClosesTheNodeItself() throws Exception {
+        Supplier<List<String>> askFromAnotherThread =
+                () -> CompletableFuture.supplyAsync(locks::unfinished).join();
+        Map<String, List<String>> unfinished = new HashMap<>();
+        script.put(500L, () -> {
+            unfinished.put("own thread", locks.unfinished());
+            unfinished.put("other thread", askFromAnotherThread.get());
+        });
+
+        runFor(1);
+
+        assertEquals(Map.of("own thread", List.of(), "other thread", List.of("report")), unfinished);
+        assertEquals(List.of(), askFromAnotherThread.get());
+    }
+
+    @Test
+    void releasedLockCountsAsRecentlyHeld() {
+        attempt(HOUR).orElseThrow().close();
+
+        assertTrue(locks.wasHeldWithin("report", TIME, Duration.ZERO));
+        assertFalse(locks.wasHeldWithin("export", TIME, Duration.ZERO));
+    }
+
+    @Test
     void closingNodeWaitsForReleasesOnlyWithAQuorum() {
         ClusterLock lock = attempt(HOUR).orElseThrow();
         fates.add(Fate.LOST);
@@ -458,6 +492,16 @@ class NodeLocksTest {
         assertInstanceOf(LockAttempt.Unavailable.class, await());
 
         assertEquals(10_000, millis());
+    }
+
+    @Test
+    void waitEndsAtATimeoutBetweenTwoRenewalsOfItsPlace() throws InterruptedException {
+        assertTrue(attempt(HOUR).isPresent());
+
+        LockAttempt attempt = locks.request("report", TIME).await(Duration.ofMillis(2_500), () -> {});
+
+        assertInstanceOf(LockAttempt.LockedElsewhere.class, attempt);
+        assertEquals(2_500, millis());
     }
 
     @Test
