@@ -16,7 +16,7 @@ from nagios import Nagios
 
 RECOVERY = "recovery"
 TEMPLATES = {"SNMP": "share/zabbix/awa-snmp-6.0.yaml", "JMX": "share/jmx/zabbix-template.yaml"}
-PREVIOUS_RELEASE = "159dc12c"
+PREVIOUS_RELEASE = "ee18dd24"
 
 
 class Zabbix:

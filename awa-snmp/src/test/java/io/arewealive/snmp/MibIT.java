@@ -47,7 +47,7 @@ class MibIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bd9d5501", "403d4884", "159dc12c"})
+    @ValueSource(strings = {"bd9d5501", "403d4884", "159dc12c", "ee18dd24"})
     void changesSinceThePreviousReleaseArePermittedByTheRfcs(String release) throws Exception {
         assertEquals("", illegalChanges(release, Mib.text(Mib.DEFAULT_ROOT)));
     }

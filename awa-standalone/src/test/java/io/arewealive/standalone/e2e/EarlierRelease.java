@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record EarlierRelease(Path launcher) {
     /** The previous release, to which a cluster must be able to roll back. */
-    static final String PREVIOUS = "159dc12c";
+    static final String PREVIOUS = "ee18dd24";
 
     /** Builds a commit of this source tree, or reuses its build in {@code target/releases} or in the directory {@code -Dtest.releases}. */
     static EarlierRelease build(String commit) throws Exception {

@@ -30,7 +30,7 @@ class EarlierReleaseIT {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             unpack(release, "data.zip", box.data());
@@ -54,7 +54,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void restoresBackupOfEarlierRelease(String release) throws Exception {
         try (Box box = new Box(home, "db-1")) {
             Path backup = box.directory().resolve("orders.backup");
@@ -74,7 +74,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void acceptsSettingsOfEarlierRelease(String release) throws Exception {
         Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
 
@@ -85,13 +85,13 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19"})
+    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void runsProgramCompiledWithEarlierRelease(String release) throws Exception {
         assertHas(run(release, "Program", Integer.toString(Ports.free())), "all as before");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14", "protocol-19"})
+    @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
         String port = Integer.toString(Ports.free());
         try (Box box = new Box(home, "db-1")) {
@@ -121,7 +121,9 @@ class EarlierReleaseIT {
         "protocol-14, web-1, web-1",
         "protocol-14, web-2, web-1",
         "protocol-19, web-1, web-1",
-        "protocol-19, web-2, web-1"
+        "protocol-19, web-2, web-1",
+        "protocol-20, web-1, web-1",
+        "protocol-20, web-2, web-1"
     })
     void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
         unpack(release, "instance.zip", home);

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 @ParameterizedClass
-@ValueSource(strings = {"bd1f8b54", "bd9d5501", "403d4884", EarlierRelease.PREVIOUS})
+@ValueSource(strings = {"bd1f8b54", "bd9d5501", "403d4884", "159dc12c", EarlierRelease.PREVIOUS})
 class ExclusiveWorkUpgradeIT {
 
     /** Each run takes longer than the interval, so one is almost always in progress. A lock of the kernel shows an overlap. */

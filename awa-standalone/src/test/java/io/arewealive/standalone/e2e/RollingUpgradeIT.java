@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 @ParameterizedClass
-@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501", "403d4884", EarlierRelease.PREVIOUS})
+@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501", "403d4884", "159dc12c", EarlierRelease.PREVIOUS})
 class RollingUpgradeIT {
 
     static final String PROTOCOL_2 = "527a4fb7";
