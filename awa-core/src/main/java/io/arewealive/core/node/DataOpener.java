@@ -2,49 +2,90 @@ package io.arewealive.core.node;
 
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DirectoryFit;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.LogOutline;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.DefaultDirectory;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.Disk;
+import io.arewealive.core.storage.log.FileLog;
+import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.node.Lifetime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** Opens the data of a node. */
-record DataOpener(AwaConfig config, UnaryOperator<Disk> disks) {
+record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nanos) {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** Opens the data. An ephemeral node starts empty if its default directory is from another cluster than the database names. */
-    DataDirectory open(Optional<DatabaseCheck> database) {
+    /** @param log the log, if it had to be opened for the comparison with the database */
+    record Opened(DataDirectory data, Optional<FileLog> log) {}
+
+    /**
+     * Opens the data. An ephemeral node starts empty if its default directory belongs to another cluster than the database, or was continued with
+     * another database. All other nodes are checked by the state machine, and stay out of the cluster in these cases.
+     */
+    Opened open(Optional<DatabaseCheck> database) {
         Optional<DefaultDirectory> replaceable = DefaultDirectory.of(config)
                 .filter(directory ->
                         config.identity().lifetime() == Lifetime.EPHEMERAL && !DataDirectory.isNew(directory.path()));
-        Optional<UUID> registered = database.filter(check -> check.failFast() || replaceable.isPresent())
-                .flatMap(DatabaseCheck::registeredCluster);
+        Optional<DiscoveryView> table = database.filter(check -> check.failFast() || replaceable.isPresent())
+                .flatMap(DatabaseCheck::content);
         DataDirectory data = open();
         DefaultDirectory.of(config).ifPresent(DefaultDirectory::hideFromGit);
+        Optional<UUID> registered = table.flatMap(DiscoveryView::cluster).map(ClusterEntry::clusterId);
         Optional<UUID> own = data.identity().clusterId();
-        if (replaceable.isEmpty() || registered.isEmpty() || own.isEmpty() || own.equals(registered)) {
-            return data;
+        if (replaceable.isEmpty() || registered.isEmpty() || own.isEmpty()) {
+            return new Opened(data, Optional.empty());
         }
+        if (!own.equals(registered)) {
+            return replace(data, replaceable.get(), "the data directory and the database belong to different clusters");
+        }
+        try {
+            FileLog log = data.openLog(LogOptions.standard(), nanos);
+            var outline = LogOutline.of(data.identity().epoch(), log.recovered());
+            if (DirectoryFit.of(outline, data.lineage(), table.orElseThrow()) == DirectoryFit.FITS) {
+                return new Opened(data, Optional.of(log));
+            }
+        } catch (RuntimeException e) {
+            closeAfter(e, data);
+            throw e;
+        }
+        return replace(
+                data,
+                replaceable.get(),
+                "the database has writes that the data directory lacks, and the directory was continued with another database or a copy");
+    }
+
+    private Opened replace(DataDirectory data, DefaultDirectory directory, String reason) {
         try {
             data.close();
             LOG.warn(
-                    "node={} the data directory and the database belong to different clusters; this node joins the database's cluster, and its old data is in {}",
+                    "node={} {}; this node joins the database's cluster, and its old data is in {}",
                     config.identity().name(),
-                    replaceable.get().setAside(data.identity().node()));
+                    reason,
+                    directory.setAside(data.identity().node()));
         } catch (IOException e) {
             throw new StartException(
                     StartException.Reason.DATA_NOT_WRITABLE,
-                    replaceable.get().path()
-                            + " belongs to a different cluster than the database, and cannot be moved: " + e
-                            + "; empty it",
+                    reason + ", but " + directory.path() + " cannot be moved: " + e + "; move its content elsewhere",
                     e);
         }
-        return open();
+        return new Opened(open(), Optional.empty());
+    }
+
+    private static void closeAfter(RuntimeException failure, DataDirectory data) {
+        try {
+            data.close();
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
     }
 
     private DataDirectory open() {

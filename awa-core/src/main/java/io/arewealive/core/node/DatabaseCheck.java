@@ -3,7 +3,7 @@ package io.arewealive.core.node;
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.show.FailureText;
@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -26,11 +25,11 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
     private static final List<String> LASTING_ERRORS = List.of("25006", "42");
 
     /**
-     * Returns the cluster that the table names; empty if there is none, or if that is unknown.
+     * Returns the content of the table; empty if it cannot be read in time.
      *
      * @throws StartException if the start is to fail fast, and the pool is read-only or the schema would start a second cluster
      */
-    Optional<UUID> registeredCluster() {
+    Optional<DiscoveryView> content() {
         var check = new FutureTask<>(this::read);
         threads.single("awa-discovery-check-" + threads.node(), check).start();
         try {
@@ -47,10 +46,12 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
         return Optional.empty();
     }
 
-    private Optional<UUID> read() throws SQLException {
+    private Optional<DiscoveryView> read() throws SQLException {
         boolean isReadOnly = table.isReadOnly();
         try {
-            return ClusterEntry.in(table.listIfWritable()).map(ClusterEntry::clusterId);
+            var view = new DiscoveryView();
+            view.read(table.listIfWritable(), Duration.ZERO, 0);
+            return Optional.of(view);
         } catch (SQLException e) {
             String message = "the table awa_discovery cannot be written: " + config.masked(FailureText.of(e))
                     + (isReadOnly

@@ -67,7 +67,7 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
                         config.start().replace(),
                         bootstrapMembers(data),
                         config.start().first() ? Optional.of(firstWait()) : Optional.empty(),
-                        discovery(hasReceivers)),
+                        discovery(data, hasReceivers)),
                 config.clusterSeed(),
                 new NodeSetup.Snapshots(
                         config.place().snapshots().entries(),
@@ -81,10 +81,11 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
                         ClusterSettings.apply(config, settings), ClusterSettings.overridden(config, settings)));
     }
 
-    private Optional<DiscoverySetup> discovery(BooleanSupplier hasReceivers) {
+    private Optional<DiscoverySetup> discovery(DataDirectory data, BooleanSupplier hasReceivers) {
         return Optional.of(config.start().discovery())
                 .filter(DiscoverySettings::database)
-                .map(own -> new DiscoverySetup(own.quorum(), own.recover(), this::discoveryTimeout, hasReceivers));
+                .map(own -> new DiscoverySetup(
+                        own.quorum(), own.recover(), this::discoveryTimeout, hasReceivers, data.lineage()));
     }
 
     /** Without any setting of the cluster, this node may use {@linkplain LeaseTimes its own lease}. */

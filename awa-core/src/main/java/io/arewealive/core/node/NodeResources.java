@@ -70,10 +70,11 @@ final class NodeResources {
                 .directory()
                 .filter(DataDirectory::isNew)
                 .ifPresent(unused -> StartMode.requireStartMode(env.plan(), config, env.wording()));
-        this.data = new DataOpener(config, replacements.disks())
+        DataOpener.Opened opened = new DataOpener(config, replacements.disks(), env.nanos())
                 .open(storage.discoveryTable()
                         .map(table -> new DatabaseCheck(
                                 threads, config, table, env.plan().failFast())));
+        this.data = opened.data();
         env.closeSequence().add(this::releaseWhenClosed);
         this.keys = config.start().discovery().keysInDatabase()
                 ? storage.discoveryTable().map(table -> keySource.openDatabase(table, data.path(), env.closeSequence()))
@@ -83,7 +84,7 @@ final class NodeResources {
                 keys.isPresent(),
                 HostChannels.of(env.plan()).isPresent(),
                 env.wording().style());
-        this.log = data.openLog(LogOptions.standard(), env.nanos());
+        this.log = opened.log().orElseGet(() -> data.openLog(LogOptions.standard(), env.nanos()));
         this.startMode = new StartMode(env.plan(), config, data, env.nanos(), env.wallClock()::millis);
         this.cluster = startMode.cluster(env.wording());
         try {

@@ -5,6 +5,7 @@ import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -149,6 +150,11 @@ final class StartMode {
             @Override
             public void storePromise(BootstrapPromise promise) {
                 data.storePromise(promise.encode());
+            }
+
+            @Override
+            public void storeLineage(Lineage lineage) {
+                data.storeLineage(lineage);
             }
 
             @Override

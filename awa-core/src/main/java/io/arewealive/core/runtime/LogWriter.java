@@ -3,6 +3,7 @@ package io.arewealive.core.runtime;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -62,6 +63,9 @@ public final class LogWriter implements AutoCloseable {
 
         /** Stores a promise of this node. */
         void storePromise(BootstrapPromise promise);
+
+        /** Stores the lineage of the discovery table. */
+        void storeLineage(Lineage lineage);
 
         /** Creates the cluster that this node bootstraps; returns its initial state. */
         RecoveredState bootstrap(UUID clusterId);
@@ -190,6 +194,8 @@ public final class LogWriter implements AutoCloseable {
             }
         } else if (effect instanceof Effect.FormCluster form && !failed) {
             retryWhileStalled(() -> formCluster(form));
+        } else if (effect instanceof Effect.StoreLineage store && !failed) {
+            retryWhileStalled(() -> identity.storeLineage(store.lineage()));
         } else if (effect instanceof Effect.MarkOutdated old && !failed) {
             retryWhileStalled(() -> identity.outdated(old.message()));
         } else if (effect instanceof Effect.StorePromise

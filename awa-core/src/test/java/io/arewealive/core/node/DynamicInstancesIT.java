@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.h2.jdbcx.JdbcDataSource;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Instances that find each other without a list of addresses, started with the public builder. */
 class DynamicInstancesIT {
@@ -241,6 +243,39 @@ class DynamicInstancesIT {
         awaitVoters(other, start(withDatabase("one").data(directory)));
         assertTrue(Files.exists(home.resolve("awa-data/.former/" + before.id() + "/identity")));
         assertEquals("*\n", Files.readString(home.resolve("awa-data/.gitignore")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void experimentWithAnEmptyDatabaseDoesNotOverwriteTheSharedOne(boolean usesDefaultDirectory) {
+        var empty = new JdbcDataSource();
+        empty.setUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        Path directory = home.resolve(usesDefaultDirectory ? "awa-data/orders/laptop" : "laptop");
+        Awa first = setOwnerAndClose(withDatabase("laptop").data(directory), "first");
+        setOwnerAndClose(withDatabase("server"), "server");
+        setOwnerAndClose(withDatabase("laptop").data(directory).database(empty), "experiment");
+
+        try (Awa laptop = start(withDatabase("laptop").data(directory))) {
+            if (usesDefaultDirectory) {
+                awaitVoters(laptop);
+                assertEquals(Optional.of("server"), laptop.keyValue().getText("owner"));
+                assertTrue(Files.exists(home.resolve("awa-data/.former/" + first.id() + "/lineage")));
+            } else {
+                awaiting().until(() -> laptop.status().problems().toString().contains("would overwrite writes"));
+            }
+        }
+
+        Awa fresh = start(withDatabase("fresh"));
+        awaitVoters(fresh);
+        assertEquals(Optional.of("server"), fresh.keyValue().getText("owner"));
+    }
+
+    private Awa setOwnerAndClose(AwaBuilder builder, String owner) {
+        try (Awa awa = start(builder)) {
+            awaitVoters(awa);
+            awa.keyValue().setText("owner", owner).orElseThrow();
+            return awa;
+        }
     }
 
     @Test

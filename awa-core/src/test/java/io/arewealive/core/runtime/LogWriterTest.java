@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.HardState;
@@ -250,6 +251,9 @@ class LogWriterTest {
 
         @Override
         public void changeNodeId(NodeId reserved) {}
+
+        @Override
+        public void storeLineage(Lineage lineage) {}
 
         @Override
         public void outdated(String message) {}

@@ -2,6 +2,7 @@ package io.arewealive.core.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arewealive.testkit.Effort;
@@ -111,6 +112,17 @@ class ClusterSimulationTest {
                 .filter(seed -> Plan.of(seed).hasOwnQuorum())
                 .limit(Effort.of(80, 1_000))
                 .forEach(seed -> new Simulation(seed, Trace.Detail.NONE).runFaults());
+    }
+
+    @Test
+    void neitherTableLosesWritesWhenDirectoriesMoveBetweenTwoDatabases() {
+        assumeTrue(replayed == null);
+        Long seed = Long.getLong("test.moves.seed");
+        int seeds = Integer.getInteger("test.moves.seeds", Effort.of(40, 1_000));
+        int refusals = (seed == null ? LongStream.rangeClosed(1, seeds) : LongStream.of(seed))
+                .mapToInt(each -> new MovedDirectories(each).run().refusals)
+                .sum();
+        assertTrue(seed != null || refusals >= seeds / 10, "too few seeds lead to a conflict");
     }
 
     @Test

@@ -276,7 +276,7 @@ public final class LocalCluster {
         return runUntil(Duration.ofSeconds(4), "the nodes have left", () -> {
             tokens.forEach((number, token) -> {
                 if (host(number).isUp() && host(number).answers.containsKey(token)) {
-                    database.ifPresent(each -> each.deregister(host(number)));
+                    host(number).databaseCopy.or(() -> database).ifPresent(each -> each.deregister(host(number)));
                     kill(number);
                 }
             });

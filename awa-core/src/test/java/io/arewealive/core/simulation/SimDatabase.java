@@ -19,11 +19,14 @@ import io.arewealive.core.consensus.raft.HardState;
 import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
+import io.arewealive.core.consensus.raft.RecoveredState;
+import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.node.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +84,8 @@ public final class SimDatabase extends SimStorage {
                 host.protocol < Protocol.DATABASE_QUORUM ? QuorumSetting.INSTANCES : quorum,
                 recover,
                 settings -> TIMEOUT,
-                () -> hasReceivers);
+                () -> hasReceivers,
+                host.lineage);
     }
 
     /** Starts ephemeral nodes with empty disks. */
@@ -89,12 +93,51 @@ public final class SimDatabase extends SimStorage {
         IntStream.of(numbers).forEach(number -> cluster.join(LocalCluster.node(number, Lifetime.EPHEMERAL), false));
     }
 
+    /** Returns the empty database of another environment. */
+    public SimDatabase another() {
+        var other = new SimDatabase(cluster, random.nextLong());
+        cluster.database = Optional.of(this);
+        return other;
+    }
+
+    /** Returns another database with the current content of this one, which can also serve as a dump. */
+    public SimDatabase copy() {
+        SimDatabase copy = another();
+        copy.load(this);
+        return copy;
+    }
+
+    /** Replaces the content by that of a dump. */
+    public void load(SimDatabase dump) {
+        restores++;
+        rows.clear();
+        rows.putAll(dump.rows);
+        blocks.clear();
+        blocks.putAll(dump.blocks);
+    }
+
+    /** Starts a stopped node with its data directory and this database. */
+    public void boot(int number) {
+        SimHost host = cluster.host(number);
+        host.databaseCopy = Optional.of(this).filter(database -> !cluster.database.equals(Optional.of(database)));
+        cluster.boot(host);
+    }
+
+    /** Returns those of the given keys that a new instance would find in the stored log. */
+    public List<String> storedKeys(Collection<String> keys) {
+        Optional<LogHead> head = head().filter(each -> each.log().hasContent());
+        if (head.isEmpty()) {
+            return List.of();
+        }
+        RecoveredState log = download(head.get());
+        ClusterState state = ClusterState.restore(log.snapshotData());
+        log.entries().forEach(entry -> state.apply(entry, log.snapshot().membership()));
+        return keys.stream().filter(key -> state.kv().find(key).isPresent()).toList();
+    }
+
     /** Starts a node in another environment, whose database is a copy of this one. */
     public SimHost startOnCopy(int number) {
-        var copy = new SimDatabase(cluster, random.nextLong());
-        cluster.database = Optional.of(this);
-        copy.rows.putAll(rows);
-        copy.blocks.putAll(blocks);
+        SimDatabase copy = copy();
         start(number);
         cluster.host(number).databaseCopy = Optional.of(copy);
         return cluster.host(number);
@@ -209,14 +252,18 @@ public final class SimDatabase extends SimStorage {
         StoredCopy copy = copyOf(head.epoch());
         copy.store(new HardState(head.term(), head.owner()));
         if (head.holdsLog()) {
-            var download = new LogDownload(head, 0);
-            while (download.next().isPresent()) {
-                LogBlock.Key key = download.next().get();
-                assertTrue(blocks.containsKey(key), "the log in the database lacks a block");
-                download.add(Map.of(key, decoded.computeIfAbsent(key, first -> LogCodec.blockOf(blocks.get(key)))));
-            }
-            copy.replaceBy(head.log().snapshot().index(), download.result().entries());
+            copy.replaceBy(head.log().snapshot().index(), download(head).entries());
         }
+    }
+
+    private RecoveredState download(LogHead head) {
+        var download = new LogDownload(head, 0);
+        while (download.next().isPresent()) {
+            LogBlock.Key key = download.next().get();
+            assertTrue(blocks.containsKey(key), "the log in the database lacks a block");
+            download.add(Map.of(key, decoded.computeIfAbsent(key, first -> LogCodec.blockOf(blocks.get(key)))));
+        }
+        return download.result();
     }
 
     /** Otherwise the others could continue without this node while its work relies on that lease. */

@@ -1,6 +1,7 @@
 package io.arewealive.core.simulation;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.machine.leases.LeaseChoice;
@@ -37,6 +38,7 @@ public final class SimHost {
     Optional<NodeSetup.FirstWait> first = Optional.empty();
 
     public boolean outdated;
+    public Optional<Lineage> lineage = Optional.empty();
     public long committedIndex;
     public Disk disk;
     StoredCopy stored = new StoredCopy();
@@ -111,7 +113,7 @@ public final class SimHost {
     /** By how much each step reports a further delay, as on a host without free CPU time. */
     public long extraDelayNanos;
 
-    /** The database of a node in another environment. */
+    /** The database of a node that does not use the cluster's database. */
     Optional<SimDatabase> databaseCopy = Optional.empty();
 
     long diskBusyUntil;

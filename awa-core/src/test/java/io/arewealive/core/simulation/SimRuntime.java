@@ -173,6 +173,8 @@ final class SimRuntime {
                     new Input.SnapshotEncoded(encode.meta(), encode.data().get()));
         } else if (effect instanceof Effect.JoinedCluster joined) {
             host.clusterId = Optional.of(joined.clusterId());
+        } else if (effect instanceof Effect.StoreLineage store) {
+            host.lineage = Optional.of(store.lineage());
         } else if (effect instanceof Effect.MarkOutdated) {
             host.outdated = true;
         } else if (effect instanceof Effect.StorePromise keep) {

@@ -1,7 +1,9 @@
 package io.arewealive.core.consensus.discovery;
 
 import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.StoredLog;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +34,8 @@ public final class DiscoveryView {
     private long headSinceNanos;
     private Optional<DiscoveryRow> keys = Optional.empty();
     private boolean hasKeys;
+    private Optional<Lineage> lineage = Optional.empty();
+    private long lineageRevision = RowChange.ABSENT;
 
     private record Observed(InstanceEntry entry, DiscoveryRow row, long sinceNanos) {}
 
@@ -45,6 +49,8 @@ public final class DiscoveryView {
         Optional<DiscoveryRow> clusterRow = DiscoveryRow.find(rows, ClusterEntry.KEY);
         Optional<LogHead> head = DiscoveryRow.find(rows, LogCodec.HEAD).map(LogCodec::headOf);
         Optional<ClusterEntry> current = clusterRow.map(ClusterEntry::of);
+        Optional<DiscoveryRow> lineageRow = DiscoveryRow.find(rows, Lineage.KEY);
+        Optional<Lineage> currentLineage = lineageRow.map(row -> Lineage.parse(row.content()));
         Map<NodeId, Observed> found = new TreeMap<>();
         rows.stream()
                 .filter(InstanceEntry::isStoredIn)
@@ -63,6 +69,8 @@ public final class DiscoveryView {
         continuousSinceNanos = isContinuous ? continuousSinceNanos : nowNanos;
         instances = found;
         cluster = current;
+        lineage = currentLineage;
+        lineageRevision = lineageRow.map(DiscoveryRow::revision).orElse(RowChange.ABSENT);
         clusterRevision = clusterRow.map(DiscoveryRow::revision).orElse(RowChange.ABSENT);
         timeout = instances().map(InstanceEntry::timeout).reduce(ownTimeout, (a, b) -> a.compareTo(b) > 0 ? a : b);
         readNanos = nowNanos;
@@ -125,6 +133,25 @@ public final class DiscoveryView {
     /** Returns whether the database has a log of the registered cluster, possibly of an earlier epoch. */
     public boolean hasLog() {
         return head().filter(head -> head.log().hasContent()).isPresent();
+    }
+
+    /** Returns the outline of that log. */
+    public Optional<LogOutline> log() {
+        return head().map(LogHead::log).filter(StoredLog::hasContent).map(LogOutline::of);
+    }
+
+    /** Returns whether the log in the database is, or was before its removal, more up to date than a log that ends at this position. */
+    public boolean isAhead(Epoch epoch, long lastIndex, long lastTerm) {
+        return head().filter(head -> head.log().isAfter(epoch, lastIndex, lastTerm))
+                .isPresent();
+    }
+
+    public Optional<Lineage> lineage() {
+        return lineage;
+    }
+
+    public long lineageRevision() {
+        return lineageRevision;
     }
 
     /** Returns since when the head has been unchanged. */

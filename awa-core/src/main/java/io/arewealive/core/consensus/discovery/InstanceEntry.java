@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param quorum whether the node is in contact with a quorum
  * @param name the name of the node; empty in the entries of earlier versions
  * @param hasReceivers whether the node can deliver alerts; false in the entries of earlier versions
+ * @param incarnation identifies the process that wrote the entry; 0 in the entries of earlier versions
  */
 public record InstanceEntry(
         NodeId node,
@@ -24,7 +25,8 @@ public record InstanceEntry(
         boolean quorum,
         Progress progress,
         String name,
-        boolean hasReceivers) {
+        boolean hasReceivers,
+        long incarnation) {
     private static final String KEY_PREFIX = "node/";
 
     /** A node stops after half of the timeout, and its leases must end well within the other half. */
@@ -77,7 +79,8 @@ public record InstanceEntry(
                 progress.commit(),
                 progress.lastIndex(),
                 name,
-                hasReceivers);
+                hasReceivers,
+                incarnation);
     }
 
     /** Returns the name and the address, for messages. */
@@ -105,7 +108,7 @@ public record InstanceEntry(
     }
 
     private InstanceEntry withoutQuorum() {
-        return new InstanceEntry(node, address, permanent, timeout, false, progress, name, hasReceivers);
+        return new InstanceEntry(node, address, permanent, timeout, false, progress, name, hasReceivers, incarnation);
     }
 
     /** Returns whether this is the row of a node. */
@@ -126,6 +129,7 @@ public record InstanceEntry(
                         Long.parseLong(values.next()),
                         Long.parseLong(values.next())),
                 values.hasNext() ? values.next() : "",
-                values.hasNext() && Boolean.parseBoolean(values.next())));
+                values.hasNext() && Boolean.parseBoolean(values.next()),
+                values.hasNext() ? Long.parseLong(values.next()) : 0));
     }
 }

@@ -260,7 +260,11 @@ public final class NodeMachine {
         replication.snapshot();
         databaseUpdates.tick();
         publisher.tick();
-        return context.outbox().takeEffects(context.epoch());
+        List<Effect> effects = context.outbox().takeEffects(context.epoch());
+        if (context.discovery().isSilent()) {
+            effects.removeIf(effect -> effect instanceof Effect.Send || effect instanceof Effect.Broadcast);
+        }
+        return effects;
     }
 
     /** Returns the state of Raft after the last step. */
@@ -442,7 +446,7 @@ public final class NodeMachine {
         boolean sameCluster = context.member().inCluster()
                 && in.clusterId().equals(context.state().clusterId());
         if (context.member().isExcluded()
-                || discovery.filter(each -> each.rejects(in.from(), message)).isPresent()
+                || discovery.filter(each -> each.rejects(in)).isPresent()
                 || (context.member().inCluster() && admission.rejects(in.from()))) {
             return;
         }

@@ -104,6 +104,11 @@ public final class RaftMachine {
         return (leadership.isPresent() && leadership.get().awaitsReplies()) || pullServer.expectsLaggingPulls();
     }
 
+    /** Returns the term of the entry at this index; -1 if the entry is not in memory. */
+    public long termAt(long index) {
+        return replica.log.termAt(index);
+    }
+
     /** Returns the current state. */
     public RaftView view() {
         return new RaftView(

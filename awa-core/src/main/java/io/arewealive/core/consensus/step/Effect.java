@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.step;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.discovery.LogRequest;
 import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -94,6 +95,9 @@ public sealed interface Effect {
 
     /** Stores the promise of this node. Answered by {@link Input.PromiseStored} with the same number when it is on disk. */
     record StorePromise(long number, BootstrapPromise promise) implements Effect {}
+
+    /** Stores the lineage of the discovery table in the data directory, before any later effect. */
+    record StoreLineage(Lineage lineage) implements Effect {}
 
     /** Bootstraps this cluster on disk. Answered by {@link Input.Bootstrapped}. */
     record Bootstrap(UUID clusterId) implements Effect {}

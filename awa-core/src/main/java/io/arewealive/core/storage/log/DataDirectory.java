@@ -4,6 +4,7 @@ import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
@@ -27,6 +28,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final String OUTDATED = "outdated";
     private static final String TIE_BREAKER_RECORD = "witness-record";
     private static final String ALERT_STATE = "alert-state";
+    private static final String LINEAGE = "lineage";
     private static final int MAX_MESSAGE_BYTES = 4096;
     private static final int MAX_TEXT_BYTES = 64 << 10;
 
@@ -225,6 +227,36 @@ public final class DataDirectory implements AutoCloseable {
     /** Stores what the alerts need after a restart; durable when this returns. */
     public synchronized void storeAlertState(String state) throws IOException {
         storeLine(ALERT_STATE, state);
+    }
+
+    /**
+     * Returns the lineage of the discovery table with which this directory was last used.
+     *
+     * @throws StartException if the file is damaged
+     */
+    public synchronized Optional<Lineage> lineage() {
+        try {
+            return disk.list().contains(LINEAGE) ? Optional.of(Lineage.parse(text(disk, LINEAGE))) : Optional.empty();
+        } catch (IOException e) {
+            throw refusal(disk.name(), e);
+        } catch (IllegalArgumentException e) {
+            throw new StartException(
+                    Reason.DATA_DAMAGED,
+                    disk.name() + "/" + LINEAGE + " is damaged, or was written by a newer version of AWA; make sure"
+                            + " that this node uses the same database as before, and delete the file",
+                    e);
+        }
+    }
+
+    /** Stores the lineage of the discovery table; durable when this returns. */
+    public synchronized void storeLineage(Lineage lineage) {
+        try {
+            storeLine(LINEAGE, lineage.content());
+        } catch (AtomicFile.NotCreatedException e) {
+            throw new LogStalledException(disk.name() + "/" + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new LogFailedException(disk.name() + "/" + LINEAGE + " could not be written: " + e, e);
+        }
     }
 
     private void storeLine(String name, String line) throws IOException {

@@ -72,7 +72,7 @@ class FormationRulesTest {
     /** As during the change of a running cluster to a database, if its nodes are paused or cut off. */
     @Test
     void newNodeWithJoinAddressesNeverFormsTheFirstCluster() {
-        var empty = new InstanceEntry(id(9), "127.0.0.1:7809", false, TIMEOUT, false, Progress.NONE, "n9", false);
+        var empty = new InstanceEntry(id(9), "127.0.0.1:7809", false, TIMEOUT, false, Progress.NONE, "n9", false, 1);
         for (long second = 0; second < 3 * TIMEOUT.toSeconds(); second++) {
             view.read(List.of(), TIMEOUT, Duration.ofSeconds(second).toNanos());
         }
@@ -126,7 +126,7 @@ class FormationRulesTest {
     private static InstanceEntry entry(int number, long commit) {
         var progress = new Progress(Epoch.FIRST.number(), true, commit, commit);
         return new InstanceEntry(
-                id(number), "127.0.0.1:780" + number, false, TIMEOUT, false, progress, "n" + number, false);
+                id(number), "127.0.0.1:780" + number, false, TIMEOUT, false, progress, "n" + number, false, 1);
     }
 
     private static NodeId id(int number) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimDatabase;
@@ -158,7 +159,7 @@ class DatabaseDiscoveryTest {
         assertEquals(
                 killed ? List.of(ProblemCode.INSTANCES_CRASHING) : List.of(),
                 status(4).problems().stream().map(Problem::code).toList());
-        assertEquals(4, database.rows.size(), database.rows::toString);
+        assertEquals(5, database.rows.size(), database.rows::toString);
     }
 
     @Test
@@ -357,7 +358,8 @@ class DatabaseDiscoveryTest {
         database.start(4);
         cluster.runUntil(LONG, "the new epoch", () -> !former.equals(database.rows.get(ClusterEntry.KEY)));
 
-        assertEquals(Set.of(ClusterEntry.KEY, InstanceEntry.keyOf(LocalCluster.id(4))), database.rows.keySet());
+        assertEquals(
+                Set.of(ClusterEntry.KEY, Lineage.KEY, InstanceEntry.keyOf(LocalCluster.id(4))), database.rows.keySet());
     }
 
     /** Each node in turn is deleted while it is away, and must then fetch the log from a node that it once suspected. */

@@ -1,8 +1,10 @@
 package io.arewealive.core.consensus.machine.context;
 
+import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -12,9 +14,11 @@ import java.util.function.Function;
  * @param recover whether the cluster continues without an operator after it has lost its quorum
  * @param timeout computes from the cluster-wide settings after how long a silent node counts as gone; more than twice the lease
  * @param hasReceivers tells whether this node has an alert receiver at the moment
+ * @param lineage the lineage in the data directory at startup
  */
 public record DiscoverySetup(
         QuorumSetting quorum,
         boolean recover,
         Function<Map<String, String>, Duration> timeout,
-        BooleanSupplier hasReceivers) {}
+        BooleanSupplier hasReceivers,
+        Optional<Lineage> lineage) {}

@@ -13,6 +13,7 @@ public final class DiscoveryState {
     private DiscoveryView view = new DiscoveryView();
     private Optional<String> logFailure = Optional.empty();
     private boolean wantsReading;
+    private boolean isSilent;
     private boolean worksElsewhere;
     private boolean hasReportedExclusion;
     private boolean isReportedByCluster;
@@ -65,6 +66,15 @@ public final class DiscoveryState {
         awaitsAddresses = false;
         addresses = read;
         return isChanged;
+    }
+
+    public void setSilent(boolean silent) {
+        isSilent = silent;
+    }
+
+    /** Returns true if this node neither sends nor accepts messages, because its data directory may belong to another database. */
+    public boolean isSilent() {
+        return isSilent;
     }
 
     public void permit(RaftPermission next) {

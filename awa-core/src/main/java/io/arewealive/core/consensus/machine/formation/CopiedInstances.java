@@ -4,6 +4,7 @@ import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.node.NodeId;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class CopiedInstances {
 
     private final MachineContext context;
     private final DiscoveryView view;
+    private final RestartedInstances restarted;
 
     /** The senders that have no database, or run an earlier version. */
     private final Set<NodeId> exempt = BoundedMap.set(MAX_SENDERS);
@@ -33,21 +35,33 @@ final class CopiedInstances {
     CopiedInstances(MachineContext context, DiscoveryView view) {
         this.context = context;
         this.view = view;
+        this.restarted = new RestartedInstances(context, view);
         this.readNanos = context.nanos();
     }
 
     /** The table was read by a request of this time. */
     void tableRead(long sentNanos) {
         readNanos = sentNanos;
+        restarted.tableRead(sentNanos);
         view.instances().map(InstanceEntry::node).forEach(registered::add);
         heardNanos.keySet().removeAll(registered);
     }
 
-    /** Returns whether a message is ignored. A request to join is answered with the reason. */
-    boolean rejects(NodeId from, Message message) {
-        if (registered.contains(from) || !(context.raft().membership().usesDatabase() || view.hasLog())) {
+    /**
+     * Returns whether a message is ignored. A request to join is answered with the reason.
+     *
+     * @param isStrict whether to ignore all members that have not registered since their restart
+     */
+    boolean rejects(Input.Received in, boolean isStrict) {
+        if (!context.raft().membership().usesDatabase() && !view.hasLog()) {
             return false;
         }
+        return registered.contains(in.from())
+                ? restarted.rejects(in, isStrict)
+                : rejectsUnregistered(in.from(), in.message().withoutEpoch());
+    }
+
+    private boolean rejectsUnregistered(NodeId from, Message message) {
         if (heardNanos.putIfAbsent(from, context.nanos()) == null) {
             context.discovery().readSoon();
         }
@@ -86,7 +100,7 @@ final class CopiedInstances {
                 || exempt.contains(node);
     }
 
-    private static boolean hasNoDatabase(Message message) {
+    static boolean hasNoDatabase(Message message) {
         return (message instanceof Message.Join join && !join.needsRow())
                 || (message instanceof Message.Heartbeat beat
                         && beat.facts().platform().quorum().isEmpty());

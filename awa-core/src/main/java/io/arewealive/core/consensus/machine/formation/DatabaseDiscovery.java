@@ -19,7 +19,7 @@ import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
-import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.Input;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Registers this node in the discovery table, finds the other nodes there, and forms the cluster when {@link FormationRules} allow it. At
@@ -53,6 +54,8 @@ public final class DatabaseDiscovery implements MachinePart {
     private final LogTakeover takeover;
     private final CopiedInstances copies;
     private final OutsideInstances outside;
+    private final DirectoryLineage lineage;
+    private final DatabaseMove move;
     private final DiscoveryTimeout timeout;
     private final DiscoveryTimeout leaseTimeout = new DiscoveryTimeout(Duration.ZERO);
     private Optional<Request> pending = Optional.empty();
@@ -90,6 +93,8 @@ public final class DatabaseDiscovery implements MachinePart {
         this.takeover = new LogTakeover(context, view, exclusion, replication, enter);
         this.copies = new CopiedInstances(context, view);
         this.outside = new OutsideInstances(context, view);
+        this.lineage = new DirectoryLineage(context, view, replication, setup.lineage(), random);
+        this.move = new DatabaseMove(context, view);
         this.timeout = new DiscoveryTimeout(setup.timeout().apply(Map.of()));
         this.nextNanos = context.nanos();
         this.earliestNanos = nextNanos;
@@ -126,8 +131,15 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /** Returns whether a message is ignored: while this node writes the first state of a new epoch, or if its sender uses another database. */
-    public boolean rejects(NodeId from, Message message) {
-        return isForming || copies.rejects(from, message);
+    public boolean rejects(Input.Received in) {
+        if (isForming || context.discovery().isSilent()) {
+            return true;
+        }
+        boolean isCopy = copies.rejects(in, move.isInProgress());
+        if (isCopy && in.clusterId().equals(context.state().clusterId())) {
+            move.heardElsewhere(in.from());
+        }
+        return isCopy;
     }
 
     @Override
@@ -156,7 +168,7 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     private void updatePermission() {
-        RaftPermission permission = isRegistered ? RaftPermission.ALL : RaftPermission.FOLLOW;
+        RaftPermission permission = isRegistered && !move.mustWait() ? RaftPermission.ALL : RaftPermission.FOLLOW;
         Optional<Problem> fenced = fencing();
         if (fenced.isPresent()) {
             permission = RaftPermission.NONE;
@@ -173,6 +185,7 @@ public final class DatabaseDiscovery implements MachinePart {
 
     public void tick() {
         logFailure();
+        move.tick();
         change(leaseTimeout, context.discovery().requiredTimeout());
         if (context.raft().quorum()) {
             view.clusterActive(context.nanos());
@@ -184,7 +197,7 @@ public final class DatabaseDiscovery implements MachinePart {
             failed("it has not answered for " + Units.format(LogRequests.TIMEOUT));
             return;
         }
-        List<RowChange> changes = view.isCurrent() ? nextChanges() : List.of();
+        List<RowChange> changes = view.isCurrent() && !lineage.isForeign() ? nextChanges() : List.of();
         context.discovery().readingBegun();
         earliestNanos = context.nanos() + MIN_PAUSE_NANOS;
         wasSynced = context.isSynced();
@@ -216,7 +229,8 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         obstacle = context.raft().quorum()
                 ? Optional.empty()
-                : rules.obstacle(view, own, context.raft().membership(), usesDatabase);
+                : move.obstacle()
+                        .or(() -> rules.obstacle(view, own, context.raft().membership(), usesDatabase));
         boolean isTableCurrent = !context.member().inCluster()
                 || (!entries.isForeign()
                         && view.cluster()
@@ -228,11 +242,15 @@ public final class DatabaseDiscovery implements MachinePart {
                 || context.member().disk() != DiskState.WORKS
                 || context.member().isLeaving()
                 || !takeover.prepareEpoch()) {
-            return entries.renewal(own);
+            return with(entries.renewal(own), entries.isForeign() ? Optional.empty() : lineage.renewal());
         }
         claimed = Optional.of(entries.nextCluster());
         claimedLog = takeover.logForEpoch();
-        return entries.claim(claimed.get(), timeout());
+        return with(entries.claim(claimed.get(), timeout()), lineage.claim());
+    }
+
+    private static List<RowChange> with(List<RowChange> changes, Optional<RowChange> further) {
+        return Stream.concat(changes.stream(), further.stream()).toList();
     }
 
     /** A voter that has just returned, or a disk that works again, probably makes a new epoch unnecessary. */
@@ -259,7 +277,7 @@ public final class DatabaseDiscovery implements MachinePart {
             failed(((DiscoveryAnswer.Failed) answer).reason());
         }
         updatePermission();
-        if (!isForming) {
+        if (!isForming && !lineage.isForeign()) {
             takeover.tableRead(request.get().sentNanos(), isRegistered && !entries.isForeign());
         }
     }
@@ -273,6 +291,15 @@ public final class DatabaseDiscovery implements MachinePart {
             return;
         }
         pending = Optional.empty();
+        if (entries.isForeign()) {
+            lineage.skipCheck();
+        } else {
+            lineage.tableRead(request.writes() && listed.applied(), move::begin);
+        }
+        if (lineage.isForeign()) {
+            nextNanos = now + configuredTimeout().toNanos() / RENEWALS_PER_TIMEOUT;
+            return;
+        }
         copies.tableRead(request.sentNanos());
         outside.tableRead();
         exclusion.tableRead();
@@ -327,6 +354,7 @@ public final class DatabaseDiscovery implements MachinePart {
         unsafeTable = Optional.empty();
         pending = Optional.empty();
         view.readFailed();
+        lineage.skipCheck();
         nextNanos = context.nanos() + 2 * POLL_NANOS;
     }
 
@@ -363,6 +391,17 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     private Optional<Problem> fencing() {
+        if (lineage.isForeign()) {
+            String cluster = context.setup().cluster();
+            return fenced(
+                    ProblemCode.FOREIGN_CLUSTER,
+                    Severity.CRITICAL,
+                    "its data directory was continued with another database, and would overwrite writes in this database",
+                    "check the database URL; to join this database's cluster, move the data directory away and restart"
+                            + " this node; only if this directory should replace the cluster's data, stop all instances"
+                            + " and delete the rows of awa_discovery whose cluster_name is " + cluster + " or "
+                            + cluster + "/log");
+        }
         if (entries.isForeign()) {
             return fenced(
                     ProblemCode.FOREIGN_CLUSTER,

@@ -111,7 +111,8 @@ final class DiscoveryEntries {
                 quorum,
                 progress,
                 self.name(),
-                hasReceivers.getAsBoolean());
+                hasReceivers.getAsBoolean(),
+                context.setup().incarnation());
     }
 
     private boolean isPermanent() {

@@ -187,13 +187,8 @@ final class LogTakeover {
 
     /** Returns whether the log in the database is, or was before its removal, more up to date than that of this node. */
     boolean isAhead() {
-        return view.head()
-                .filter(head -> head.log()
-                        .isAfter(
-                                context.epoch(),
-                                context.raft().lastIndex(),
-                                context.raft().lastTerm()))
-                .isPresent();
+        return view.isAhead(
+                context.epoch(), context.raft().lastIndex(), context.raft().lastTerm());
     }
 
     /** A log that is ahead but ends before the commit index conflicts with committed entries. */

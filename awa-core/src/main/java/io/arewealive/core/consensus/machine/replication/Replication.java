@@ -135,6 +135,11 @@ public final class Replication implements MachinePart {
         return waitingForLog;
     }
 
+    /** See {@link RaftMachine#termAt}. */
+    public long termAt(long index) {
+        return raft.termAt(index);
+    }
+
     public LogRequests logRequests() {
         return logRequests;
     }

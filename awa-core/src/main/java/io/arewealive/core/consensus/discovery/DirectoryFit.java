@@ -1,0 +1,58 @@
+package io.arewealive.core.consensus.discovery;
+
+import java.util.Optional;
+
+/**
+ * Whether a data directory may be used with a discovery table of the same cluster. A directory may fill an empty table, but it may replace a stored
+ * log only if that log has no writes that the directory lacks.
+ */
+public enum DirectoryFit {
+    /** The directory and the table have the same history, as far as that can be determined. */
+    FITS,
+    /** The table is more up to date, so the directory does not replace its log. However, the directory may conflict with that log. */
+    STALE,
+    /** The directory was continued elsewhere, and would destroy writes in the table. */
+    FOREIGN;
+
+    /** Compares the log and the lineage of a directory with the table. */
+    public static DirectoryFit of(LogOutline own, Optional<Lineage> lineage, DiscoveryView table) {
+        Optional<LogOutline> stored = table.log();
+        if (own.lastIndex() == 0 || stored.isEmpty() || stored.get().epoch().isAfter(own.epoch())) {
+            return FITS;
+        }
+        if (stored.get().epoch().isRivalOf(own.epoch())) {
+            return FOREIGN;
+        }
+        Optional<LogPosition> departure =
+                lineage.flatMap(known -> table.lineage().flatMap(known::departureFrom));
+        if (stored.get().end().isAfter(own.end())) {
+            return ofOlderLog(own, stored.get(), departure);
+        }
+        if (lacksCommit(own, lineage, stored.get())) {
+            return FOREIGN;
+        }
+        boolean isOtherTable = lineage.isPresent()
+                && table.lineage().isPresent()
+                && lineage.get().mark() != table.lineage().get().mark();
+        boolean isUnchangedSinceDeparture =
+                departure.isPresent() && !stored.get().end().isAfter(departure.get());
+        return !isOtherTable || isUnchangedSinceDeparture || own.contains(stored.get()) ? FITS : FOREIGN;
+    }
+
+    /** @param departure where the directory left this table, if it is returning from another one */
+    private static DirectoryFit ofOlderLog(LogOutline own, LogOutline stored, Optional<LogPosition> departure) {
+        if (stored.lacksCommitOf(own)) {
+            return departure.isPresent() ? FOREIGN : STALE;
+        }
+        boolean wasContinuedElsewhere = departure.isPresent() && own.end().isAfter(departure.get());
+        return wasContinuedElsewhere && !stored.contains(own) ? STALE : FITS;
+    }
+
+    /** Detects a directory that was continued against a copy of the table, which has the same mark. */
+    private static boolean lacksCommit(LogOutline own, Optional<Lineage> lineage, LogOutline stored) {
+        Optional<LogOutline> sameEpoch = own.epoch().equals(stored.epoch())
+                ? Optional.of(own)
+                : lineage.flatMap(known -> known.endOf(stored.epoch())).map(LogOutline::endingAt);
+        return sameEpoch.isPresent() && sameEpoch.get().lacksCommitOf(stored);
+    }
+}

@@ -1,0 +1,129 @@
+package io.arewealive.core.consensus.discovery;
+
+import io.arewealive.core.consensus.raft.Epoch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Identifies a discovery table, and records where its log came from. The table stores its lineage in one row, and each data directory keeps a copy
+ * of the row from the table that it last used. {@link DirectoryFit} compares the two. Earlier versions ignore both.
+ *
+ * @param mark a random number that is chosen when the table is first filled. A dump or a replica has the mark of its original
+ * @param departures the other tables that held this log before
+ * @param epochEnds for earlier epochs, the last entry that the next epoch took over
+ */
+public record Lineage(long mark, List<Departure> departures, List<LogPosition> epochEnds) {
+
+    /** The key of its row. */
+    public static final String KEY = "lineage";
+
+    /** The length limit of each list, which keeps the row below 2,000 characters. The oldest items are dropped. */
+    private static final int MAX_ITEMS = 8;
+
+    /** The log ended at this position when it was moved out of the table with this mark. */
+    public record Departure(long mark, LogPosition position) {}
+
+    /** Sorts and limits the lists, and keeps only the latest position for each table and each epoch. */
+    public Lineage {
+        departures =
+                latest(departures.stream().filter(each -> each.mark() != mark), Departure::mark, Departure::position);
+        epochEnds = latest(epochEnds.stream(), LogPosition::epoch, Function.identity());
+    }
+
+    /** Creates the lineage of a table without a history. */
+    public Lineage(long mark) {
+        this(mark, List.of(), List.of());
+    }
+
+    private static <T> List<T> latest(Stream<T> items, Function<T, ?> key, Function<T, LogPosition> position) {
+        Set<Object> seen = new HashSet<>();
+        List<T> kept = new ArrayList<>();
+        Comparator<T> order = Comparator.comparing(position, LogPosition.ORDER.reversed());
+        // The second criterion makes all nodes compute the same row.
+        for (T item : items.sorted(order.thenComparing(Object::toString)).toList()) {
+            if (kept.size() < MAX_ITEMS && seen.add(key.apply(item))) {
+                kept.add(item);
+            }
+        }
+        return List.copyOf(kept);
+    }
+
+    /** Returns this lineage of a table after it has received a log that has the given lineage and ends at the given position. */
+    public Lineage receiving(Lineage origin, LogPosition end) {
+        List<Departure> all = new ArrayList<>(departures);
+        all.addAll(origin.departures);
+        all.add(new Departure(origin.mark, end));
+        return new Lineage(
+                mark,
+                all,
+                Stream.concat(epochEnds.stream(), origin.epochEnds.stream()).toList());
+    }
+
+    /** Returns this lineage after a new epoch has begun with a log that ends at this position. */
+    public Lineage withEpochEnd(LogPosition end) {
+        return new Lineage(
+                mark,
+                departures,
+                Stream.concat(epochEnds.stream(), Stream.of(end)).toList());
+    }
+
+    Optional<LogPosition> departureFrom(Lineage table) {
+        return departures.stream()
+                .filter(each -> each.mark() == table.mark)
+                .map(Departure::position)
+                .findFirst();
+    }
+
+    Optional<LogPosition> endOf(Epoch epoch) {
+        return epochEnds.stream().filter(end -> end.epoch().equals(epoch)).findFirst();
+    }
+
+    /** Encodes the lineage as one line. */
+    public String content() {
+        List<Object> values = new ArrayList<>(List.of(mark, departures.size()));
+        for (Departure departure : departures) {
+            values.add(departure.mark());
+            values.addAll(valuesOf(departure.position()));
+        }
+        values.add(epochEnds.size());
+        epochEnds.forEach(end -> values.addAll(valuesOf(end)));
+        return DiscoveryRow.contentOf(values.toArray());
+    }
+
+    private static List<Object> valuesOf(LogPosition position) {
+        return List.of(position.epoch().number(), position.epoch().origin(), position.index(), position.term());
+    }
+
+    /**
+     * Decodes what {@link #content} has returned.
+     *
+     * @throws IllegalArgumentException if the content is damaged
+     */
+    public static Lineage parse(String content) {
+        return new DiscoveryRow(KEY, 1, content).decode(values -> {
+            long mark = Long.parseLong(values.next());
+            List<Departure> departures = new ArrayList<>();
+            for (int left = Integer.parseInt(values.next()); left > 0; left--) {
+                departures.add(new Departure(Long.parseLong(values.next()), readPosition(values)));
+            }
+            List<LogPosition> epochEnds = new ArrayList<>();
+            for (int left = Integer.parseInt(values.next()); left > 0; left--) {
+                epochEnds.add(readPosition(values));
+            }
+            return new Lineage(mark, departures, epochEnds);
+        });
+    }
+
+    private static LogPosition readPosition(Iterator<String> values) {
+        var epoch = new Epoch(Long.parseLong(values.next()), UUID.fromString(values.next()));
+        return new LogPosition(epoch, Long.parseLong(values.next()), Long.parseLong(values.next()));
+    }
+}

@@ -1,0 +1,73 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.FormationRules;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Holds back a node that was restarted with another database, as long as it hears instances that still use the previous database. Otherwise both
+ * sides would accept writes during a rolling change of the URL. Called from the node's loop only.
+ */
+final class DatabaseMove {
+
+    /** Long enough for running instances to connect and to send several messages. */
+    private static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final MachineContext context;
+    private final DiscoveryView view;
+    private boolean isInProgress;
+    private long waitUntilNanos;
+    private Optional<NodeId> otherInstance = Optional.empty();
+
+    DatabaseMove(MachineContext context, DiscoveryView view) {
+        this.context = context;
+        this.view = view;
+    }
+
+    /** Records that the data directory was last used with another table. */
+    void begin() {
+        isInProgress = context.raft().membership().usesDatabase();
+        boolean hasOtherVoters =
+                context.raft().membership().allVoters().anyMatch(voter -> !voter.equals(context.self()));
+        waitUntilNanos = context.nanos() + (hasOtherVoters ? SILENCE_NANOS : 0);
+    }
+
+    /** Records a message from a member of this cluster that uses another table. */
+    void heardElsewhere(NodeId node) {
+        if (isInProgress) {
+            otherInstance = Optional.of(node);
+            waitUntilNanos = context.nanos() + SILENCE_NANOS;
+            view.clusterActive(context.nanos());
+        }
+    }
+
+    /** Completes the move as soon as a leader works with this table. */
+    void tick() {
+        if (isInProgress && context.raft().quorum()) {
+            isInProgress = context.raft().leader().flatMap(view::rowOf).isEmpty();
+        }
+    }
+
+    boolean isInProgress() {
+        return isInProgress;
+    }
+
+    /** Returns true if this node must neither become the leader nor begin an epoch. */
+    boolean mustWait() {
+        return isInProgress && waitUntilNanos - context.nanos() > 0;
+    }
+
+    Optional<FormationRules.Obstacle> obstacle() {
+        if (!mustWait() || otherInstance.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new FormationRules.Obstacle(
+                        "instance " + context.nameOf(otherInstance.get())
+                                + " of this cluster is running, but is not registered in this database",
+                        "configure the same database on all instances; to run this instance separately, give it its own awa.cluster"));
+    }
+}

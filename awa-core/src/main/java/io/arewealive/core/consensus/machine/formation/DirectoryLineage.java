@@ -1,0 +1,169 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.consensus.discovery.DirectoryFit;
+import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.discovery.Lineage;
+import io.arewealive.core.consensus.discovery.LogOutline;
+import io.arewealive.core.consensus.discovery.LogPosition;
+import io.arewealive.core.consensus.discovery.QuorumSetting;
+import io.arewealive.core.consensus.discovery.RowChange;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
+import io.arewealive.core.consensus.machine.replication.Replication;
+import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.step.Effect;
+import io.arewealive.status.Severity;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Checks at startup that the data directory fits the discovery table, and then keeps the {@link Lineage} of both up to date. A running node is not
+ * checked again, because it has to refill a table that is restored or emptied. Called from the node's loop only.
+ */
+final class DirectoryLineage {
+
+    private enum State {
+        UNCHECKED,
+        /** Checked again after each read, because running instances may be about to refill a restored table. */
+        FOREIGN,
+        /** Checked again until this node has registered, because other instances may write in the meantime. */
+        ACCEPTED,
+        REGISTERED
+    }
+
+    private final MachineContext context;
+    private final DiscoveryView view;
+    private final Replication replication;
+    private final RandomGenerator random;
+    private Optional<Lineage> own;
+    private State state = State.UNCHECKED;
+
+    DirectoryLineage(
+            MachineContext context,
+            DiscoveryView view,
+            Replication replication,
+            Optional<Lineage> stored,
+            RandomGenerator random) {
+        this.context = context;
+        this.view = view;
+        this.replication = replication;
+        this.own = stored;
+        this.random = random;
+        // A log that has been in several tables may conflict with the logs of the nodes that it knows.
+        context.discovery()
+                .setSilent(context.raft().lastIndex() > 0
+                        && stored.filter(lineage -> !lineage.departures().isEmpty())
+                                .isPresent());
+    }
+
+    boolean isForeign() {
+        return state == State.FOREIGN;
+    }
+
+    /** Handles a request that allows no check. An unchecked node now contacts its peers, because they may need it to work without the database. */
+    void skipCheck() {
+        context.discovery().setSilent(isForeign());
+    }
+
+    /**
+     * Handles a successful read of a table that names no other cluster.
+     *
+     * @param hasWritten whether the request has also stored this node's row
+     * @param onMove called if the directory is accepted, but was last used with another table
+     */
+    void tableRead(boolean hasWritten, Runnable onMove) {
+        if (hasWritten && state == State.ACCEPTED) {
+            state = State.REGISTERED;
+        }
+        if (state != State.REGISTERED) {
+            check(onMove);
+        } else if (view.lineage().isPresent()) {
+            store(wanted());
+        }
+    }
+
+    private void store(Lineage next) {
+        if (!own.equals(Optional.of(next))) {
+            own = Optional.of(next);
+            context.emit(new Effect.StoreLineage(next)); // durable before any later log entry
+        }
+    }
+
+    private void check(Runnable onMove) {
+        boolean wasAccepted = state == State.ACCEPTED;
+        state = DirectoryFit.of(ownLog(), own, view) == DirectoryFit.FOREIGN ? State.FOREIGN : State.ACCEPTED;
+        context.discovery().setSilent(isForeign());
+        if (wasAccepted || isForeign() || !hasData()) {
+            return;
+        }
+        if (view.cluster().isEmpty() && QuorumChoice.own(context) != QuorumSetting.INSTANCES) {
+            context.emit(new Effect.LogLine(
+                    Severity.WARNING,
+                    "the database has no data of cluster " + context.setup().cluster()
+                            + ", so this node copies its data directory into the database; if this is meant to be a"
+                            + " separate environment, give it its own awa.cluster or data directory"));
+        }
+        boolean isOtherTable = own.isPresent()
+                && view.lineage()
+                        .filter(table -> table.mark() != own.get().mark())
+                        .isPresent();
+        if (isOtherTable || !view.hasLog()) {
+            onMove.run();
+        }
+    }
+
+    /** Returns the change that creates or updates the row, if one is needed. */
+    Optional<RowChange> renewal() {
+        return hasData() ? changeTo(wanted()) : Optional.empty();
+    }
+
+    /** Like {@link #renewal}, for a node that begins a new epoch with the more up-to-date of its own log and the stored log. */
+    Optional<RowChange> claim() {
+        Optional<LogPosition> end = isBehind()
+                ? view.log().map(LogOutline::end)
+                : Optional.of(ownLog().end()).filter(position -> position.index() > 0);
+        Lineage wanted = wanted();
+        return changeTo(end.map(wanted::withEpochEnd).orElse(wanted));
+    }
+
+    private Optional<RowChange> changeTo(Lineage next) {
+        if (view.lineage().equals(Optional.of(next))) {
+            return Optional.empty();
+        }
+        var row = new DiscoveryRow(Lineage.KEY, LogHead.newRevision(random), next.content());
+        return Optional.of(RowChange.put(view.lineageRevision(), row));
+    }
+
+    /** Returns the lineage that the table should have. The history of this directory is added only if its log is not about to be replaced. */
+    private Lineage wanted() {
+        Lineage table = view.lineage().orElseGet(() -> new Lineage(markForTable()));
+        return own.isPresent() && hasData() && !isBehind() ? table.receiving(own.get(), ownLog().end()) : table;
+    }
+
+    /** A log without a mark was written by an earlier version, and is probably a restored dump of the table that this directory knows. */
+    private long markForTable() {
+        return own.isPresent() && view.hasLog() ? own.get().mark() : random.nextLong();
+    }
+
+    private boolean isBehind() {
+        return view.isAhead(
+                        context.epoch(),
+                        context.raft().lastIndex(),
+                        context.raft().lastTerm())
+                && view.hasLog();
+    }
+
+    private boolean hasData() {
+        return context.raft().lastIndex() > 0;
+    }
+
+    private LogOutline ownLog() {
+        return new LogOutline(
+                context.epoch(),
+                context.raft().firstIndex() - 1,
+                context.raft().commit(),
+                context.raft().lastIndex(),
+                replication::termAt);
+    }
+}

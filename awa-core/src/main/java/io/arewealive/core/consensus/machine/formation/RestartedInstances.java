@@ -1,0 +1,115 @@
+package io.arewealive.core.consensus.machine.formation;
+
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DiscoveryView;
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.RaftMessage;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.Message;
+import io.arewealive.node.NodeId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognizes members that were restarted with another database, so that they cannot take over this cluster.
+ *
+ * <p>A process registers in its table before it campaigns or begins an epoch. If it does either, and this table still shows the row of an earlier
+ * process, it uses another table. A restarted member that only follows is accepted, because it may be unable to reach the database, but this node
+ * takes no log entries from it. Called from the node's loop only.
+ */
+final class RestartedInstances {
+
+    private static final int MAX_SENDERS = 4_096;
+
+    private record Process(NodeId node, long incarnation) {}
+
+    private final MachineContext context;
+    private final DiscoveryView view;
+
+    /** The processes whose rows this node has seen. They stay accepted if a restore reverts those rows. */
+    private final Set<Process> registered = BoundedMap.set(MAX_SENDERS);
+
+    /** The nodes that can be checked, because their latest row has an incarnation. The rows of earlier versions have none. */
+    private final Set<NodeId> checkable = BoundedMap.set(MAX_SENDERS);
+
+    /** The unregistered processes that this node has heard. */
+    private final Set<Process> heard = BoundedMap.set(MAX_SENDERS);
+
+    /** When each unregistered process first tried to lead. */
+    private final Map<Process, Long> claimNanos = new BoundedMap<>(MAX_SENDERS);
+
+    private long readNanos;
+
+    RestartedInstances(MachineContext context, DiscoveryView view) {
+        this.context = context;
+        this.view = view;
+        this.readNanos = context.nanos();
+    }
+
+    /** Handles a successful read whose request was sent at this time. */
+    void tableRead(long sentNanos) {
+        readNanos = sentNanos;
+        view.instances().forEach(entry -> {
+            if (entry.incarnation() == 0) {
+                checkable.remove(entry.node());
+            } else {
+                checkable.add(entry.node());
+                registered.add(new Process(entry.node(), entry.incarnation()));
+            }
+        });
+    }
+
+    /**
+     * Returns true if a message is ignored.
+     *
+     * @param isStrict whether even a member that only follows must be registered
+     */
+    boolean rejects(Input.Received in, boolean isStrict) {
+        var sender = new Process(in.from(), in.incarnation());
+        if (registered.contains(sender) || !checkable.contains(in.from())) {
+            return false;
+        }
+        if (CopiedInstances.hasNoDatabase(in.message().withoutEpoch())) {
+            checkable.remove(in.from());
+            registered.add(sender);
+            return false;
+        }
+        if (heard.add(sender)) {
+            context.discovery().readSoon(); // so that its row is known before the next election
+        }
+        Long claimed = claimNanos.get(sender);
+        if ((isStrict && view.isCurrent()) || (claimed != null && readNanos - claimed > 0)) {
+            return true;
+        }
+        if (!view.isCurrent()) {
+            return false; // old voters must yield to a new epoch even if they cannot reach the database
+        }
+        if (!triesToLead(in.message())) {
+            return servesLog(in.message().withoutEpoch());
+        }
+        if (claimNanos.putIfAbsent(sender, context.nanos()) == null) {
+            context.discovery().readSoon();
+        }
+        return true;
+    }
+
+    private static boolean servesLog(Message message) {
+        return message instanceof Message.Raft raft
+                && (raft.message() instanceof RaftMessage.PullReply
+                        || raft.message() instanceof RaftMessage.SnapshotChunk);
+    }
+
+    private boolean triesToLead(Message message) {
+        Epoch epoch = message.epoch();
+        if (epoch.isAfter(context.epoch())) {
+            return !view.cluster().map(ClusterEntry::epoch).equals(Optional.of(epoch));
+        }
+        return message.withoutEpoch() instanceof Message.Raft raft
+                && (raft.message() instanceof RaftMessage.PreVote
+                        || raft.message() instanceof RaftMessage.Vote
+                        || raft.message() instanceof RaftMessage.Append);
+    }
+}
