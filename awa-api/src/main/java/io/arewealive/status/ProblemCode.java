@@ -227,7 +227,11 @@ public enum ProblemCode {
     /** All nodes had crashed, and the cluster is running again. */
     CLUSTER_OUTAGE,
     /** Work under a lock was skipped, because the node did not join its cluster in time after startup. */
-    LOCK_SKIPPED;
+    LOCK_SKIPPED,
+    /** The cluster has a quorum, but completes no writes. */
+    WRITES_STALLED,
+    /** The key-value store or the lease table is close to its limit. */
+    KV_NEARLY_FULL;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -18,6 +18,7 @@ import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.core.problems.WriteFailures;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.event.Event;
@@ -108,12 +109,12 @@ public final class AlertController {
         direct.step(status, now, logEnd(snapshot), snapshot.isReportedByCluster());
         direct.findFalseAlarms(snapshot.status(), snapshot.clusterEvents(), hold);
         Optional<RecordSnapshot> records = currentRecords(snapshot);
-        if (records.isPresent() && status.quorum()) {
-            storeOwnReports(records.get(), status, now);
-            track(records.get(), status, now);
-        } else {
+        if (records.isEmpty() || !status.quorum()) {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
+        } else if (!WriteFailures.isDelayed(status)) { // during a delay, the status omits problems of exclusive work
+            storeOwnReports(records.get(), status, now);
+            track(records.get(), status, now);
         }
         deliver();
     }
@@ -123,8 +124,8 @@ public final class AlertController {
         NodeSnapshot snapshot = context.snapshot().get();
         direct.noteQuorum(snapshot.status());
         List<Receiver> current = receivers.get();
-        deliveries.step(
-                current, snapshot, currentRecords(snapshot), snapshot.status().quorum() && !isOutdated, isLeaving);
+        boolean canWrite = snapshot.status().quorum() && !isOutdated && !WriteFailures.isDelayed(snapshot.status());
+        deliveries.step(current, snapshot, currentRecords(snapshot), canWrite, isLeaving);
         save(deliveries.localState(outage.awaitsQuorum() || (!isLeaving && !current.isEmpty())));
         problems =
                 Stream.concat(store.problem().stream(), deliveries.problems()).toList();
@@ -150,7 +151,11 @@ public final class AlertController {
 
     private Optional<RecordSnapshot> currentRecords(NodeSnapshot snapshot) {
         ClusterStatus status = snapshot.status();
-        return snapshot.joined() && status.quorum() && status.synced() && !isOutdated
+        return snapshot.joined()
+                        && status.quorum()
+                        && status.synced()
+                        && !isOutdated
+                        && !WriteFailures.isStalled(status)
                 ? Optional.of(context.records().snapshot()).filter(RecordSnapshot::isComplete)
                 : Optional.empty();
     }

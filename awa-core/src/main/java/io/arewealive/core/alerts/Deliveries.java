@@ -60,7 +60,7 @@ final class Deliveries {
      * Sends what is due.
      *
      * @param records empty if this node cannot tell what the cluster has stored
-     * @param hasQuorum false also if the status of this node is outdated
+     * @param hasQuorum false also if the status of this node is outdated, or writes are delayed
      */
     void step(
             List<Receiver> receivers,

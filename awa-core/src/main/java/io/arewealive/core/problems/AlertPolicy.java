@@ -86,7 +86,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
             case LOG_NOT_WRITABLE -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
             case RECORD_UNREADABLE, LEADER_TASK_NOT_STOPPED, MORE_PROBLEMS, SEVERAL_MASTERS ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
-            case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED ->
+            case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED, KV_NEARLY_FULL ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NONE);
             case LEADERSHIP_VACANT, PACKAGE_UNCONFIRMED, HANDLER_FAILED ->
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.NONE);
@@ -158,7 +158,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.NODE, Hold.QUIET_DEPLOYMENT, Mute.NODE, EventFamily.NONE);
             case NODE_FAILED, STATUS_OUTDATED, ALERTS_NOT_RECORDED ->
                 new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
-            case NO_QUORUM -> new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NODE, EventFamily.NONE);
+            case NO_QUORUM, WRITES_STALLED -> new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NODE, EventFamily.NONE);
         };
     }
 

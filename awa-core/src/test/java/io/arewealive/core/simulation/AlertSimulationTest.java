@@ -74,6 +74,13 @@ class AlertSimulationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void stallRaisesOneAlertThatLastsUntilWritesResume(boolean losesQuorum) {
+        seeds(Effort.of(2, 20), AlertWorld::suitsStalls)
+                .forEach(seed -> new AlertWorld(seed, detail).runStall(losesQuorum));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void restartOfAllNodesIsReportedAndLeavesNoAlertOpen(boolean isOneLate) {
         seeds(Effort.of(2, 20), AlertWorld::suitsOutages)
                 .forEach(seed -> new AlertWorld(seed, detail).runFullRestart(isOneLate));

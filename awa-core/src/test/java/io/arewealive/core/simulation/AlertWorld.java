@@ -65,7 +65,7 @@ final class AlertWorld {
                 process -> controllers.put(process, new SimAlerts(this, process, hasReceiver(process.host)));
     }
 
-    private boolean hasReceiver(SimHost host) {
+    boolean hasReceiver(SimHost host) {
         return isOnAllNodes || host.number() % 2 == 1;
     }
 
@@ -106,6 +106,11 @@ final class AlertWorld {
         return suitsPlannedOperations(plan) && plan.lifetime() == Lifetime.PERMANENT && plan.maxVoters() >= 3;
     }
 
+    /** With a database or a tie-breaker, the leader would continue without its followers. */
+    static boolean suitsStalls(Plan plan) {
+        return suitsOutages(plan) && plan.size() == 3 && plan.discovery().compareTo(Plan.Discovery.LIST) <= 0;
+    }
+
     /** The first sender loses its peers and its receiver together. Only its loss may be reported. */
     void runPulledCable() {
         simulation.run(
@@ -142,6 +147,40 @@ final class AlertWorld {
                             isOneLate ? List.of("raised", "cleared") : List.of(),
                             inbox.statesOf(ProblemCode.NO_QUORUM));
                     assertEquals(List.of("raised", "cleared"), inbox.statesOf(ProblemCode.CLUSTER_OUTAGE));
+                });
+    }
+
+    /**
+     * The disks of all followers hang, which raises one alert.
+     *
+     * @param losesQuorum whether the leader is partitioned during the stall, which must not resolve the alert
+     */
+    void runStall(boolean losesQuorum) {
+        LocalCluster cluster = simulation.cluster;
+        simulation.run(
+                () -> {
+                    cluster.run(Duration.ofSeconds(20));
+                    SimHost leader = leader().orElseThrow();
+                    List<SimHost> followers = simulation.running().stream()
+                            .filter(host -> host != leader)
+                            .toList();
+                    followers.forEach(host -> host.diskBusyUntil = Long.MAX_VALUE / 2);
+                    if (losesQuorum) {
+                        cluster.run(Duration.ofSeconds(90));
+                        followers.forEach(host -> cluster.cut(leader.number(), host.number()));
+                    }
+                    cluster.run(Duration.ofSeconds(100));
+                    assertEquals(Set.of("raised"), Set.copyOf(inbox.statesOf(ProblemCode.WRITES_STALLED)));
+                    cluster.heal();
+                    followers.forEach(Faults::repairDisk);
+                    cluster.run(Duration.ofSeconds(40));
+                },
+                () -> {
+                    assertEquals(Map.of(), inbox.openDirect);
+                    if (!losesQuorum) { // otherwise each partition has its own sender
+                        assertEquals(List.of("raised", "cleared"), inbox.statesOf(ProblemCode.WRITES_STALLED));
+                    }
+                    assertEquals(List.of(), inbox.statesOf(ProblemCode.NO_QUORUM));
                 });
     }
 

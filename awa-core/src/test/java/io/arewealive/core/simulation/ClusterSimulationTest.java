@@ -126,6 +126,31 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void receiverGetsAnAlertIfWritesStallForTwoMinutes() {
+        assumeTrue(replayed == null);
+        Long seed = Long.getLong("test.stalls.seed");
+        int count = Integer.getInteger("test.stalls.seeds", Effort.of(10, 200));
+        long[] seeds = seed != null
+                ? new long[] {seed}
+                : LongStream.iterate(1, each -> each + 1)
+                        .filter(each -> LastingFaults.suits(Plan.of(each)))
+                        .limit(count)
+                        .toArray();
+        int withQuorum = 0;
+        for (long each : seeds) {
+            var faults = new LastingFaults(each, seed == null ? Trace.Detail.NONE : Trace.Detail.EVENTS);
+            try {
+                faults.run();
+            } catch (AssertionError e) {
+                throw new AssertionError("-Dtest.stalls.seed=" + each + " fails", e);
+            }
+            withQuorum += faults.hasStalledWithQuorum ? 1 : 0;
+        }
+        System.out.println(withQuorum + " of " + seeds.length + " seeds stall with a quorum");
+        assertTrue(seed != null || withQuorum >= count / 10, "too few seeds stall with a quorum");
+    }
+
+    @Test
     void seedDeterminesAllEffects() {
         LongUnaryOperator digest = seed -> new Simulation(seed, Trace.Detail.DIGEST).run().trace.digest;
         assertEquals(digest.applyAsLong(1), digest.applyAsLong(1));

@@ -4,6 +4,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.consensus.step.WriteProgress;
 import java.util.Optional;
 
 /** Makes the messages of a simulated node look like those of an earlier version of AWA. */
@@ -50,7 +51,8 @@ final class EarlierVersions {
                 facts.wallMillis(),
                 facts.maxStoreBytes(),
                 facts.tieBreaker(),
-                facts.platform());
+                facts.platform(),
+                protocol < Protocol.WRITE_STALLS ? WriteProgress.NORMAL : facts.writeProgress());
     }
 
     private static Message withoutStarts(Message message) {

@@ -67,6 +67,9 @@ public final class SimDatabase extends SimStorage {
     /** Whether each write is checked. Scenarios damage the table on purpose. */
     boolean isChecked;
 
+    /** Whether writes that insert blocks fail, as if the database accepted only small statements. */
+    public boolean rejectsLargeWrites;
+
     /** Whether the nodes have alert receivers. */
     public boolean hasReceivers;
 
@@ -220,6 +223,9 @@ public final class SimDatabase extends SimStorage {
         LogWrite write = ((LogRequest.Write) request).write();
         if (write.isCheck()) {
             return new LogAnswer.Done(LogCodec.passesCheck(rows.values(), write.head()));
+        }
+        if (rejectsLargeWrites && !write.blocks().isEmpty()) {
+            return new LogAnswer.Failed("packet too large");
         }
         write.blocks()
                 .forEach((key, block) -> blocks.putIfAbsent(

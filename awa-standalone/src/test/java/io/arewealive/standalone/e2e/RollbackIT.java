@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -74,10 +75,22 @@ class RollbackIT {
     /** Like a new container, each instance starts without local data. After a full stop, only PostgreSQL has the state. */
     @Test
     void applicationKeepsItsDataInPostgres() throws Throwable {
+        rollBackApplication(false);
+    }
+
+    @Test
+    @Tag("long")
+    void previousReleaseIgnoresTheLineageInTheDataDirectories() throws Throwable {
+        rollBackApplication(true);
+
+        nodes.forEach(node -> assertTrue(Files.exists(node.data().resolve("lineage"))));
+    }
+
+    private void rollBackApplication(boolean keepsDirectories) throws Throwable {
         addNodes("web-1", "web-2");
         try (Postgres database = Postgres.start().orElseGet(() -> abort("PostgreSQL is not installed"))) {
             Starter starter = (node, distribution) -> {
-                if (Files.exists(node.data())) {
+                if (!keepsDirectories && Files.exists(node.data())) {
                     Files.move(node.data(), node.directory().resolve("discarded-" + UUID.randomUUID()));
                 }
                 startApplication(node, distribution, database.url());

@@ -29,7 +29,7 @@ public record AlertKey(ProblemCode code, String subject) {
             case DATABASE_UNAVAILABLE, DATABASE_BEHIND, POOL_EXHAUSTED, TIE_BREAKER_UNAVAILABLE ->
                 new AlertKey(ProblemCode.DATABASE_UNAVAILABLE, "");
             case KEYS_EXPIRING, CONNECTION_LIMIT, ALERTS_NOT_RECORDED -> new AlertKey(problem.code(), "");
-            case NODE_FAILED, STATUS_OUTDATED, NO_QUORUM -> new AlertKey(ProblemCode.NO_QUORUM, "");
+            case NODE_FAILED, STATUS_OUTDATED, NO_QUORUM, WRITES_STALLED -> new AlertKey(ProblemCode.NO_QUORUM, "");
             default -> new AlertKey(problem.code(), subject);
         };
     }

@@ -1,6 +1,8 @@
 package io.arewealive.core.alerts.rules;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.event.Event;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
@@ -22,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The alerts of a node that can store none, above all because it has no quorum. Whatever else is wrong
- * without a quorum is its cause or its consequence, so there is one alert, which names the cause. Not thread-safe.
+ * The alerts of a node that can store none, because it has no quorum or the writes are stalled. Whatever else is wrong
+ * in that state is its cause or its consequence, so there is one alert, which names the cause. Not thread-safe.
  */
 public final class DirectAlerts {
     private static final int MAX_CAUSES = 2;
@@ -97,14 +99,18 @@ public final class DirectAlerts {
         if (!changes.raised().isEmpty()) {
             observers.clear();
             if (changes.raised().stream().allMatch(DirectAlerts::isObservedByOthers)) {
-                online(status).forEach(node -> observers.add(node.id()));
+                boolean isStall = changes.raised().stream()
+                        .anyMatch(each -> each.problem().code() == ProblemCode.WRITES_STALLED);
+                online(status)
+                        .filter(node -> !isStall || node.protocol().orElse(Protocol.FIRST) >= Protocol.WRITE_STALLS)
+                        .forEach(node -> observers.add(node.id()));
             }
         }
         log = log.with(changes, now.time(), number -> newId(logEnd, now.time(), number))
                 .pruned(0, now.time());
     }
 
-    /** The others lack the quorum, too, or find this node offline. Only the writer learns that the store has refused an alert. */
+    /** The others lack the quorum or see the stall, too, or find this node offline. Only the writer learns that the store has refused an alert. */
     private static boolean isObservedByOthers(Report report) {
         return report.key().code() == ProblemCode.NO_QUORUM;
     }
@@ -125,13 +131,24 @@ public final class DirectAlerts {
         return Alert.stamp(lastEvent) + "-q" + applied;
     }
 
-    private static List<Problem> problems(ClusterStatus status, List<Problem> all, boolean isReportedByCluster) {
+    private List<Problem> problems(ClusterStatus status, List<Problem> all, boolean isReportedByCluster) {
         List<Problem> problems = new ArrayList<>(all);
+        boolean isOpen = log.openReports().stream().anyMatch(DirectAlerts::isObservedByOthers);
+        if (isOpen && !Mutes.of(status).windows().contains(Mutes.CLUSTER)) {
+            problems.replaceAll(DirectAlerts::delayAsStall);
+        }
         if (!status.quorum()) {
             problems.removeIf(each -> each.code() == ProblemCode.NO_QUORUM);
             missingQuorum(status, all, isReportedByCluster).ifPresent(problems::add);
         }
         return problems;
+    }
+
+    /** Keeps the alert of a lost quorum open if the quorum returns, but no write completes. */
+    private static Problem delayAsStall(Problem problem) {
+        return problem.code() == ProblemCode.WRITES_STALLED
+                ? new Problem(problem.code(), Severity.CRITICAL, problem.subject(), problem.message(), problem.remedy())
+                : problem;
     }
 
     private static Optional<Problem> missingQuorum(

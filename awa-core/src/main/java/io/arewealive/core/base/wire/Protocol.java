@@ -82,8 +82,11 @@ public final class Protocol {
     /** From this version on, a node keeps the replication state in the records of its services current. Earlier ones ignore that field. */
     public static final int REPLICATION_STATES = 20;
 
+    /** From this version on, a node learns from its leader that writes are stalled, and can send the alert. */
+    public static final int WRITE_STALLS = 21;
+
     /** The version of this software. */
-    public static final int VERSION = 20;
+    public static final int VERSION = 21;
 
     private Protocol() {}
 }

@@ -33,6 +33,7 @@ import io.arewealive.core.consensus.machine.status.LogNotices;
 import io.arewealive.core.consensus.machine.status.SnapshotPublisher;
 import io.arewealive.core.consensus.machine.status.StatusBuilder;
 import io.arewealive.core.consensus.machine.status.StatusProblems;
+import io.arewealive.core.consensus.machine.status.WriteStallDetector;
 import io.arewealive.core.consensus.machine.tree.PullTree;
 import io.arewealive.core.consensus.machine.tree.TreeRouting;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -102,6 +103,7 @@ public final class NodeMachine {
     private final LeaseKeepAlives keepAlives;
     private final LeaseChoice leaseChoice;
     private final LogNotices logNotices;
+    private final WriteStallDetector writeStalls;
     private final Epochs epochs;
 
     private final List<MachinePart> parts = new ArrayList<>();
@@ -175,6 +177,7 @@ public final class NodeMachine {
         this.statusBuilder = new StatusBuilder(context, quorum, problems, presence, largeCluster);
         this.publisher = new SnapshotPublisher(context, statusBuilder, leaseChoice);
         this.logNotices = new LogNotices(context, quorum);
+        this.writeStalls = new WriteStallDetector(context);
         // Commands end with their epoch before renewals are submitted again.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
         parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
@@ -246,6 +249,9 @@ public final class NodeMachine {
         }
         stepRaft();
         presence.updateCaughtUp();
+        if (writeStalls.tick() && context.isLeader()) {
+            presence.announceFacts();
+        }
         leaseChoice.tick(lateNanos);
         discovery.ifPresent(DatabaseDiscovery::tick);
         linearReads.finish();

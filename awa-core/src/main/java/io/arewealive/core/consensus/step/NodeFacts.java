@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxStoreBytes maximum size in bytes of a key-value store that its heap can hold; {@link Long#MAX_VALUE} if unknown
  * @param tieBreaker the tie-breaker that it is configured with; {@link TieBreakerPlace#NONE} if unknown
  * @param platform the platform it runs on
+ * @param writeProgress whether the cluster completes writes, as far as it knows
  */
 public record NodeFacts(
         long version,
@@ -42,7 +43,8 @@ public record NodeFacts(
         long wallMillis,
         long maxStoreBytes,
         TieBreakerPlace tieBreaker,
-        Platform platform) {
+        Platform platform,
+        WriteProgress writeProgress) {
 
     private static final int MAX_SOFTWARE = 64;
 
@@ -65,7 +67,8 @@ public record NodeFacts(
                                 former.wallMillis,
                                 maxStoreBytes,
                                 tieBreaker,
-                                platform)
+                                platform,
+                                writeProgress)
                         .equals(former);
     }
 
@@ -87,6 +90,7 @@ public record NodeFacts(
                 .i64(maxStoreBytes)
                 .i64(tieBreaker.mark());
         platform.write(out);
+        out.u8(writeProgress.ordinal());
     }
 
     /** Reads the facts up to the end of the message. Trailing data was added by a newer version and is ignored. */
@@ -107,7 +111,8 @@ public record NodeFacts(
                 in.i64(),
                 in.remaining() > 0 ? in.i64() : Long.MAX_VALUE,
                 in.remaining() > 0 ? new TieBreakerPlace(in.i64()) : TieBreakerPlace.NONE,
-                Platform.read(in));
+                Platform.read(in),
+                in.remaining() > 0 ? WriteProgress.of(in.u8()) : WriteProgress.NORMAL);
         in.skipRest();
         return facts;
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * What a node reports about the platform it runs on. Each component is empty if the node runs an earlier version, which does not report it.
- * New components are added at the end, of the binary form as well.
+ * Other facts follow it in a message, so a new value has to be added at the end of {@link NodeFacts}.
  *
  * @param java the version of Java
  * @param packageHost its incarnation, if it is set up to run failover packages. Other nodes then wait for its probes

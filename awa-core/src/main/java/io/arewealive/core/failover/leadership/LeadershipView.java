@@ -32,17 +32,24 @@ public record LeadershipView(SortedMap<String, LeadershipState> states, List<Lea
      * @param quorum whether there is a quorum. Without one, another node may have taken over without this node's knowledge
      */
     public static LeadershipView of(RecordSnapshot records, boolean quorum) {
-        Both both = records.derived(Both.class, all -> new Both(read(all, true), read(all, false)));
+        Both both = records.derived(
+                Both.class, all -> new Both(read(all, Optional.empty()), read(all, Optional.of("no quorum"))));
         return quorum ? both.withQuorum() : both.withoutQuorum();
     }
 
-    private static LeadershipView read(RecordSnapshot records, boolean quorum) {
+    /** Returns the status while the records cannot be updated. The leases of the stored leaders may have expired. */
+    public static LeadershipView ofOutdated(RecordSnapshot records) {
+        return read(records, Optional.of("unknown, because this node's view cannot be updated"));
+    }
+
+    /** @param whyUnknown why the current leaders are unknown; empty if the records show them */
+    private static LeadershipView read(RecordSnapshot records, Optional<String> whyUnknown) {
         LeadershipStates states = LeadershipStates.of(records);
         return new LeadershipView(
                 states.leaderships(),
                 states.leaderships().entrySet().stream()
                         .filter(each -> Failover.isName(each.getKey()) && isCurrent(each.getValue()))
-                        .map(each -> status(each.getKey(), each.getValue(), quorum))
+                        .map(each -> status(each.getKey(), each.getValue(), whyUnknown))
                         .toList());
     }
 
@@ -60,8 +67,8 @@ public record LeadershipView(SortedMap<String, LeadershipState> states, List<Lea
                 .toList();
     }
 
-    private static LeadershipStatus status(String name, LeadershipState state, boolean quorum) {
-        Optional<HeldLease> held = state.held().filter(any -> quorum);
+    private static LeadershipStatus status(String name, LeadershipState state, Optional<String> whyUnknown) {
+        Optional<HeldLease> held = whyUnknown.isEmpty() ? state.held() : Optional.empty();
         var candidates = new TreeSet<String>();
         state.candidates().stream().map(Candidate::name).forEach(candidates::add);
         return new LeadershipStatus(
@@ -71,7 +78,7 @@ public record LeadershipView(SortedMap<String, LeadershipState> states, List<Lea
                 held.map(each -> each.holder().since()),
                 List.copyOf(candidates),
                 held.map(each -> each.holder().why()).orElse(List.of()),
-                quorum ? state.problem() : Optional.of("no quorum" + last(state)));
+                whyUnknown.map(why -> why + last(state)).or(state::problem));
     }
 
     private static String last(LeadershipState state) {

@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.problems.WriteFailures;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -22,7 +23,8 @@ final class ObservedNodes {
                                 node.name(),
                                 node.id().equals(status.viewerId()) || node.state() == NodeState.ONLINE,
                                 node.role() == Role.LEADER,
-                                node.maintenance().isPresent())));
+                                node.maintenance().isPresent(),
+                                WriteFailures.hasDiskProblem(status, node.name()))));
         return neighbours;
     }
 }

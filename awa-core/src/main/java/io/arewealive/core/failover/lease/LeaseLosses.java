@@ -4,6 +4,8 @@ import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.problems.WriteFailures;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -49,8 +51,15 @@ public final class LeaseLosses {
         void expired(String name, long confirmedNanos);
     }
 
-    /** @param isLocal whether this process was too slow, which no other problem reports */
-    private record Cause(String text, String remedy, boolean isLocal) {}
+    /**
+     * @param isLocal whether this process was too slow, which no other problem reports
+     * @param mayNeedLongerLease whether a longer lease could have prevented the loss
+     */
+    private record Cause(String text, String remedy, boolean isLocal, boolean mayNeedLongerLease) {
+        Cause(String text, String remedy, boolean isLocal) {
+            this(text, remedy, isLocal, true);
+        }
+    }
 
     private final String node;
     private final ControllerContext context;
@@ -94,6 +103,10 @@ public final class LeaseLosses {
     }
 
     private Cause findCause(long silentNanos) {
+        ClusterStatus status = context.snapshot().get().status();
+        if (WriteFailures.hasDiskProblem(status, status.viewer())) {
+            return new Cause("this node could not write its log", "free disk space, or repair the disk", false, false);
+        }
         Optional<Long> percent = throttling.percent(now());
         if (percent.isPresent()) {
             return new Cause(
@@ -196,9 +209,13 @@ public final class LeaseLosses {
                     "leases of " + node,
                     "lost the lease of " + work.prefix + name + (further > 0 ? ", and " + further + " more" : "") + ": "
                             + cause.text()
-                            + endNanos.map(end -> sufficientLease(end - confirmedNanos))
-                                    .orElse(""),
-                    cause.remedy() + ", or increase " + work.setting + ", which delays takeovers");
+                            + (endNanos.isPresent() && cause.mayNeedLongerLease()
+                                    ? sufficientLease(endNanos.get() - confirmedNanos)
+                                    : ""),
+                    cause.remedy()
+                            + (cause.mayNeedLongerLease()
+                                    ? ", or increase " + work.setting + ", which delays takeovers"
+                                    : ""));
         }
 
         /** A gap may begin just before a renewal, when the holder can rely on only two thirds of its lease. */

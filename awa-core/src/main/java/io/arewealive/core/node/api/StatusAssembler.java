@@ -25,6 +25,7 @@ import io.arewealive.core.fleet.registry.ServiceProblems;
 import io.arewealive.core.fleet.registry.ServiceSection;
 import io.arewealive.core.fleet.registry.UnreadableRecords;
 import io.arewealive.core.problems.Mutes;
+import io.arewealive.core.problems.WriteFailures;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.remedy.Remedies;
@@ -151,7 +152,7 @@ public final class StatusAssembler {
                 status,
                 added,
                 now -> AlertWriter.isViewer(status)
-                        ? pacedJobs.get(() -> jobs(now, status), threads.nowNanos())
+                        ? pacedJobs.get(() -> jobs(now, forRecords(status)), threads.nowNanos())
                         : PacedJobs.Result.EMPTY);
         return with(status, added).with(sections);
     }
@@ -167,7 +168,7 @@ public final class StatusAssembler {
 
     @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
     private ClusterStatus shown(ClusterStatus status, List<Problem> added) {
-        Sections sections = sections(status, added, now -> jobs(now, status));
+        Sections sections = sections(status, added, now -> jobs(now, forRecords(status)));
         ClusterStatus observed = assemble(status, added, sections);
         RecordSnapshot now = records.snapshot();
         ShownStatus known = lastShown;
@@ -208,15 +209,16 @@ public final class StatusAssembler {
         added.addAll(threads.problems());
         frameworks.forEach(source -> added.addAll(part("the application", List.of(), added, source)));
         RecordSnapshot now = records.snapshot();
+        ClusterStatus ofRecords = forRecords(status);
         List<LeadershipStatus> leaderships =
-                part("leaderships", List.of(), added, () -> leaderships(now, status, added));
+                part("leaderships", List.of(), added, () -> leaderships(now, ofRecords, added));
         List<DriverStatus> driverStatuses = part("hooks", List.of(), added, () -> drivers(added));
         PacedJobs.Result jobs = part("schedules", PacedJobs.Result.EMPTY, added, () -> jobSource.apply(now));
         added.addAll(jobs.problems());
         added.addAll(JobProblems.ofConflicts(scheduleConflicts.get()));
         List<PackageStatus> packages =
-                part("packages", List.of(), added, () -> packages(now, leaderships, status, added));
-        added.addAll(part("locks", List.of(), added, () -> OrphanedLocks.of(now, status, wording)));
+                part("packages", List.of(), added, () -> packages(now, leaderships, ofRecords, added));
+        added.addAll(part("locks", List.of(), added, () -> OrphanedLocks.of(now, ofRecords, wording)));
         added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
         Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
         return jobs.section()
@@ -224,6 +226,33 @@ public final class StatusAssembler {
                 .with(Section.LEADERSHIPS, leaderships)
                 .with(Section.DRIVERS, driverStatuses)
                 .with(Section.PACKAGES, packages);
+    }
+
+    /**
+     * Returns the status with which the records of exclusive work are interpreted. While they cannot be updated, these records are as unreliable as
+     * without a quorum. The result is never published, because the quorum flag also controls claims, fencing and readiness.
+     */
+    private static ClusterStatus forRecords(ClusterStatus status) {
+        if (!WriteFailures.hasOutdatedRecords(status)) {
+            return status;
+        }
+        return new ClusterStatus(
+                status.cluster(),
+                status.takenAt(),
+                status.viewer(),
+                status.viewerId(),
+                status.version(),
+                status.hash(),
+                status.synced(),
+                false,
+                status.leader(),
+                status.term(),
+                status.epoch(),
+                status.voters(),
+                status.security(),
+                status.nodes(),
+                status.problems(),
+                status.sections());
     }
 
     @SuppressWarnings("ReferenceEquality") // as above
@@ -272,11 +301,10 @@ public final class StatusAssembler {
     private List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
         Leaderships known = lastLeaderships;
         if (known == null || known.records() != now || known.status() != status) {
-            known = new Leaderships(
-                    now,
-                    status,
-                    ColocatedPackages.next(
-                            now, LeadershipView.of(now, status.quorum()).withNext(status)));
+            LeadershipView view = WriteFailures.hasOutdatedRecords(status)
+                    ? LeadershipView.ofOutdated(now)
+                    : LeadershipView.of(now, status.quorum());
+            known = new Leaderships(now, status, ColocatedPackages.next(now, view.withNext(status)));
             lastLeaderships = known;
         }
         List<LeadershipStatus> leaderships = known.rows();

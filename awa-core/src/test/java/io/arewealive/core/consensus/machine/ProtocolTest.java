@@ -27,6 +27,7 @@ import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.core.controller.Protocols;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.kv.KvValue;
@@ -195,7 +196,8 @@ class ProtocolTest {
                         Optional.of("17.0.9"),
                         OptionalLong.of(7),
                         Optional.of(QuorumSetting.MIXED),
-                        Optional.of("east")));
+                        Optional.of("east")),
+                WriteProgress.STALLED);
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

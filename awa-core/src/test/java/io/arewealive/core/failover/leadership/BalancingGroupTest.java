@@ -388,7 +388,7 @@ class BalancingGroupTest {
         ClusterSnapshot snapshot() {
             Map<NodeId, ObservedNode> nodes = new TreeMap<>();
             instances.forEach(
-                    each -> nodes.put(each.id, new ObservedNode(each.name, true, false, each.isInMaintenance)));
+                    each -> nodes.put(each.id, new ObservedNode(each.name, true, false, each.isInMaintenance, false)));
             return new ClusterSnapshot(
                     id, name, true, LeadershipStates.of(records.snapshot()).leaderships(), nodes, true);
         }

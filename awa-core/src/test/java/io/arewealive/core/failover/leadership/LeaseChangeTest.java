@@ -75,7 +75,7 @@ class LeaseChangeTest {
                     "a",
                     true,
                     LeadershipStates.of(records.snapshot()).leaderships(),
-                    Map.of(SELF, new ClusterSnapshot.ObservedNode("a", true, true, false)),
+                    Map.of(SELF, new ClusterSnapshot.ObservedNode("a", true, true, false, false)),
                     true);
             rules.decide(snapshot, nanos, Instant.EPOCH).forEach(this::execute);
             assertTrue(believedUntilNanos <= grantedUntilNanos, "the leader relies on a lease that may have expired");

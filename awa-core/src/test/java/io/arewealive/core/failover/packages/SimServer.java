@@ -164,7 +164,8 @@ class SimServer implements LocalNode {
                                 row.name(),
                                 row.state() == NodeState.ONLINE,
                                 false,
-                                row.maintenance().isPresent())));
+                                row.maintenance().isPresent(),
+                                false)));
         var snapshot = new ClusterSnapshot(
                 host.id, host.name, true, LeadershipStates.of(known).leaderships(), nodes, status.quorum());
         for (Decision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {

@@ -35,8 +35,8 @@ final class WorkMetrics {
 
     private static void addLeaderships(Exposition out, ClusterStatus status) {
         List<LeadershipStatus> all = status.leaderships();
-        if (status.quorum()) {
-            out.gauge("awa_leadership_has_leader", "1 if a leadership has a leader; missing without a quorum.");
+        if (ExclusiveWork.isKnown(status)) {
+            out.gauge("awa_leadership_has_leader", "1 if a leadership has a leader; missing while that is unknown.");
             all.forEach(each -> out.sample(each.leader().isPresent(), NAME, each.name()));
         }
         out.gauge("awa_leadership_info", "The leader of a leadership, as a label.");
@@ -66,8 +66,8 @@ final class WorkMetrics {
         out.gauge("awa_package_info", "Last known state and node of a package, as labels.");
         packages.forEach(
                 each -> out.sample(1, NAME, each.name(), NODE, each.node().orElse(""), STATE, Words.of(each.state())));
-        if (status.quorum()) {
-            out.gauge("awa_package_running", "1 if a package runs, at least in part; missing without a quorum.");
+        if (ExclusiveWork.isKnown(status)) {
+            out.gauge("awa_package_running", "1 if a package runs, at least in part; missing while that is unknown.");
             packages.forEach(each -> out.sample(each.state().isRunning(), NAME, each.name()));
         }
     }

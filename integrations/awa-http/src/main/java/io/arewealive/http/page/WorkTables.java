@@ -10,6 +10,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.http.metrics.ExclusiveWork;
 import io.arewealive.http.page.Cards.Row;
 import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
@@ -129,7 +130,7 @@ record WorkTables(ClusterStatus status) {
             case FAILING, FAILED, BLOCKED -> Tone.BAD;
         };
         Element name = name(each.name(), String.join(", ", each.addresses()));
-        return status.quorum()
+        return ExclusiveWork.isKnown(status)
                 ? new Row(
                         tone,
                         List.of(

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.node.NodeId;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ public final class LocalMember {
     private boolean isExcluded;
     private Optional<String> refusal = Optional.empty();
     private DiskState disk = DiskState.WORKS;
+    private WriteProgress writeProgress = WriteProgress.NORMAL;
     private TieBreakerPlace tieBreaker = TieBreakerPlace.NONE;
     private Optional<LeaderContact> leaderContact = Optional.empty();
 
@@ -67,6 +69,10 @@ public final class LocalMember {
         disk = DiskState.WORKS;
     }
 
+    public void writeProgressChanged(WriteProgress progress) {
+        writeProgress = progress;
+    }
+
     public void tieBreakerChanged(TieBreakerPlace place) {
         assert place.isGiven() : "the tie-breaker is removed";
         tieBreaker = place;
@@ -96,6 +102,11 @@ public final class LocalMember {
 
     public DiskState disk() {
         return disk;
+    }
+
+    /** Returns whether the cluster completes writes, as far as this node knows. */
+    public WriteProgress writeProgress() {
+        return writeProgress;
     }
 
     public TieBreakerPlace tieBreaker() {

@@ -108,6 +108,11 @@ public final class NodePresence implements MachinePart {
         observationListener = listener;
     }
 
+    /** Sends a heartbeat to all receivers in this step, because Raft messages carry no facts. */
+    public void announceFacts() {
+        sendsHeartbeatsToAll = true;
+    }
+
     /** Handles a new network view. All receivers get a heartbeat in this step, because one of them may be new. */
     public void viewChanged() {
         sendsHeartbeatsToAll = true;

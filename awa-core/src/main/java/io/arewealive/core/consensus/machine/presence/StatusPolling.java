@@ -258,6 +258,7 @@ public final class StatusPolling implements MachinePart {
                 context.wallMillis(),
                 context.setup().storeRoom(),
                 context.member().tieBreaker(),
-                context.setup().platform());
+                context.setup().platform(),
+                context.member().writeProgress());
     }
 }

@@ -283,7 +283,7 @@ public final class DatabaseUpdates implements MachinePart {
         if (isCatchingUp()) {
             return catchUpDeadlineNanos;
         }
-        if (problem.isPresent()) {
+        if (retryAtNanos - context.nanos() > 0) {
             return retryAtNanos;
         }
         return collecting ? batchDueNanos : Long.MAX_VALUE;

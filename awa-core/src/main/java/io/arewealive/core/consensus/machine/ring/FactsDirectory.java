@@ -10,6 +10,7 @@ import io.arewealive.core.consensus.step.MonitoringMessage.FactsUpdate;
 import io.arewealive.core.consensus.step.MonitoringMessage.Report;
 import io.arewealive.core.consensus.step.MonitoringMessage.ReportedFacts;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,13 @@ final class FactsDirectory {
     private FactsCursor cursor = FactsCursor.START;
 
     /** The facts whose change other nodes have to learn. The rest changes either continuously or only with the incarnation. */
-    private record Summary(long incarnation, long version, long lag, DiskState disk, long notablePauseMillis) {}
+    private record Summary(
+            long incarnation,
+            long version,
+            long lag,
+            DiskState disk,
+            long notablePauseMillis,
+            WriteProgress ofLeader) {}
 
     private record Listed(Summary summary, long change, NodeFacts facts, long receivedNanos) {}
 
@@ -88,7 +95,12 @@ final class FactsDirectory {
         boolean paused =
                 facts.pausedMillis() > context.tuning().liveness().suspect().toMillis();
         var summary = new Summary(
-                incarnation, facts.version(), context.lagOf(facts), facts.disk(), paused ? facts.pausedMillis() : 0);
+                incarnation,
+                facts.version(),
+                context.lagOf(facts),
+                facts.disk(),
+                paused ? facts.pausedMillis() : 0,
+                node.equals(context.self()) ? facts.writeProgress() : WriteProgress.NORMAL);
         Listed before = entries.get(node);
         long change = before != null && before.summary().equals(summary) ? before.change() : ++lastChange;
         entries.put(node, new Listed(summary, change, facts, context.nanos()));

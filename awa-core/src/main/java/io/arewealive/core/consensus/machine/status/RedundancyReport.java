@@ -163,11 +163,15 @@ final class RedundancyReport {
                 voters.stream().filter(id -> !online.contains(id)).toList();
         String names = names(missing, " and ");
         String state = missing.stream().anyMatch(context::isOnline) ? "unavailable" : "offline";
+        boolean areDisksFailing = missing.stream()
+                .allMatch(id -> context.isOnline(id) && !context.peers().canWrite(id));
         return hint(
                 "no redundancy: " + (missing.size() == 1 ? "voter " + names + " is " : "voters " + names + " are ")
                         + state + ", so losing " + names(online, " or ") + " would block writes",
-                "start " + names + " again; an up-to-date node replaces a voter that is offline"
-                        + (voters.size() == 2 ? "" : " for a minute"));
+                areDisksFailing
+                        ? "free disk space on " + names + ", or repair the disk"
+                        : "start " + names + " again; an up-to-date node replaces a voter that is offline"
+                                + (voters.size() == 2 ? "" : " for a minute"));
     }
 
     private String names(List<NodeId> ids, String between) {

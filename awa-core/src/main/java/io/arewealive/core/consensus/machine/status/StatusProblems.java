@@ -58,6 +58,7 @@ public final class StatusProblems {
     private final RedundancyReport redundancyReport;
     private final CapacityCheck capacityCheck;
     private final InstanceProblems instanceProblems;
+    private final StoreUsage storeUsage;
     private final PackageCrashes packageCrashes = new PackageCrashes();
     private final Replication replication;
     private final KeyExpiry keyExpiry = new KeyExpiry();
@@ -85,6 +86,7 @@ public final class StatusProblems {
         this.leaseChoice = leaseChoice;
         this.redundancyReport = new RedundancyReport(context);
         this.capacityCheck = new CapacityCheck(context);
+        this.storeUsage = new StoreUsage(context);
         this.instanceProblems = new InstanceProblems(context);
     }
 
@@ -101,6 +103,11 @@ public final class StatusProblems {
         List<Problem> found = new ArrayList<>();
         addLocalProblems(found);
         addClusterProblems(found, zones);
+        if (found.stream().noneMatch(problem -> problem.code() == ProblemCode.NO_QUORUM)) {
+            // It precedes the other critical problems, because it names them as its causes.
+            WriteStallDetector.problem(context).ifPresent(problem -> found.add(0, problem));
+        }
+        storeUsage.addTo(found);
         epochs.addProblems(found);
         twoNodeQuorum.problem().ifPresent(found::add);
         leaseChoice.problem().ifPresent(found::add);
@@ -227,14 +234,14 @@ public final class StatusProblems {
                                             ? "no quorum: this node reaches no other voter"
                                             : quorum.describe(),
                                     ownMismatch().isPresent() ? CHECK_THIS_NODE : quorumRemedy()));
-        } else if (!context.isSynced() && !early) {
+        } else if (!context.isSynced() && !early && context.member().disk() == DiskState.WORKS) {
             found.add(new Problem(
                     ProblemCode.NODE_BEHIND,
                     Severity.WARNING,
                     context.setup().self().name(),
                     "not synced: this node is still fetching changes that it missed",
                     "wait; if this persists, check the connection to the leader"));
-        } else if (!early) {
+        } else if (context.isSynced() && !early) {
             redundancyReport.hint().ifPresent(found::add);
             found.addAll(new ZoneReport(context).hints(zones));
             redundancyReport.databaseProblem().ifPresent(found::add);
@@ -399,7 +406,7 @@ public final class StatusProblems {
         }
         capacityCheck.problem(node).ifPresent(found::add);
         long lag = node.lag().orElse(0);
-        if (lag > 100) {
+        if (lag > 100 && context.peers().canWrite(node.id()) && !isOwnDiskFailing(node)) {
             found.add(new Problem(
                     ProblemCode.NODE_BEHIND,
                     Severity.WARNING,
@@ -407,6 +414,10 @@ public final class StatusProblems {
                     "behind by " + lag + " changes",
                     "wait; if the lag grows, check its disk and network"));
         }
+    }
+
+    private boolean isOwnDiskFailing(NodeStatus node) {
+        return node.id().equals(context.self()) && context.member().disk() != DiskState.WORKS;
     }
 
     private void addSettingProblems(List<Problem> found) {

@@ -96,8 +96,10 @@ public record ClusterSnapshot(
      * @param online whether it is online, so that it can take over immediately
      * @param isLogLeader whether it is the leader of the replicated log, so that its loss also costs an election there
      * @param inMaintenance whether it is in maintenance mode
+     * @param hasDiskProblem whether it is online, but cannot write its log
      */
-    public record ObservedNode(String name, boolean online, boolean isLogLeader, boolean inMaintenance) {}
+    public record ObservedNode(
+            String name, boolean online, boolean isLogLeader, boolean inMaintenance, boolean hasDiskProblem) {}
 
     /** Returns a copy in which these leaderships are vacant because the processes of their holders have ended. */
     ClusterSnapshot without(Set<String> vacant) {

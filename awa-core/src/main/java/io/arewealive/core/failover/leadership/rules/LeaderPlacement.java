@@ -100,10 +100,17 @@ final class LeaderPlacement {
                 .findFirst();
     }
 
+    /** A stop supervisor releases the lease in the same way after a crash and after a failed renewal. A node that reports its disk has not crashed. */
+    private String reasonOf(ClusterSnapshot.FormerHolder previous) {
+        ClusterSnapshot.ObservedNode node = snapshot.nodes().get(previous.node());
+        boolean isDiskProblem = previous.end() == LeadershipEnd.PROCESS_ENDED && node != null && node.hasDiskProblem();
+        return isDiskProblem ? "it cannot write its log" : previous.reason();
+    }
+
     /** Returns the reasons for electing this node, for operators. */
     List<String> why(NodeId node) {
         List<String> why = new ArrayList<>();
-        before.ifPresent(former -> why.add(former.name() + " held it: " + former.reason()));
+        before.ifPresent(former -> why.add(former.name() + " held it: " + reasonOf(former)));
         for (Candidate each : order) {
             if (each.node().equals(node)) {
                 why.add("priority " + each.priority() + ", " + order.size()

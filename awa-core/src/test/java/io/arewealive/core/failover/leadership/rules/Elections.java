@@ -34,7 +34,7 @@ final class Elections {
             words.forEach(word -> nodes.putIfAbsent(
                     id(word.charAt(0)),
                     new ObservedNode(
-                            word.substring(0, 1), !word.contains("x"), word.contains("r"), word.contains("m"))));
+                            word.substring(0, 1), !word.contains("x"), word.contains("r"), word.contains("m"), false)));
             long token = states.size() + 1L;
             states.put(
                     Integer.toString(states.size()),

@@ -78,7 +78,7 @@ class FrozenTest {
                 "db-1",
                 true,
                 new TreeMap<>(Map.of("db", state)),
-                Map.of(SELF, new ObservedNode("db-1", true, false, false)),
+                Map.of(SELF, new ObservedNode("db-1", true, false, false, false)),
                 quorum);
         return leaderships.decide(snapshot, time.toNanos(), Instant.EPOCH).stream()
                 .filter(type::isInstance)

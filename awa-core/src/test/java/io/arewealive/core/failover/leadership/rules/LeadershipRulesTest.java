@@ -106,9 +106,9 @@ class LeadershipRulesTest {
                         new TreeMap<>(Map.of("report", state)),
                         Map.of(
                                 SELF,
-                                new ClusterSnapshot.ObservedNode("db-1", true, true, false),
+                                new ClusterSnapshot.ObservedNode("db-1", true, true, false, false),
                                 other,
-                                new ClusterSnapshot.ObservedNode("db-2", isOnline, false, false)),
+                                new ClusterSnapshot.ObservedNode("db-2", isOnline, false, false, false)),
                         true);
 
                 List<Decision> first = rules.decide(snapshot, 0, Instant.EPOCH);
@@ -202,7 +202,7 @@ class LeadershipRulesTest {
     }
 
     private List<Decision> decide(boolean quorum) {
-        var self = new ClusterSnapshot.ObservedNode("db-1", true, true, false);
+        var self = new ClusterSnapshot.ObservedNode("db-1", true, true, false, false);
         return leaderships.decide(
                 new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(), Map.of(SELF, self), quorum),
                 nowNanos,

@@ -138,7 +138,7 @@ class OrphanedLeasesTest {
         Map<NodeId, ObservedNode> nodes = new TreeMap<>();
         for (NodeId each : candidates) {
             all.add(new Candidate(each, "n", each.equals(SELF) ? -1 : 0, false, "", "", ""));
-            nodes.put(each, new ObservedNode("n", !each.equals(OTHER), false, false));
+            nodes.put(each, new ObservedNode("n", !each.equals(OTHER), false, false, false));
         }
         LeadershipState state = new LeadershipState(Optional.of(held), all, Optional.empty(), Optional.empty());
         return new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(Map.of(name, state)), nodes, true);

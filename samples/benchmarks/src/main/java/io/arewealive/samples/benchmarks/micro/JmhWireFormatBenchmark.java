@@ -1,5 +1,6 @@
 package io.arewealive.samples.benchmarks.micro;
 
+import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Message;
@@ -47,7 +48,7 @@ public class JmhWireFormatBenchmark {
             1_700_000_000_000L,
             37L << 20,
             TieBreakerPlace.NONE,
-            Platform.CURRENT));
+            Platform.CURRENT, WriteProgress.NORMAL));
     private final Bytes encoded = MessageCodec.encode(heartbeat);
 
     /** Encodes a heartbeat. */
