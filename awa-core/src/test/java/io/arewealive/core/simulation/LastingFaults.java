@@ -49,7 +49,7 @@ final class LastingFaults {
     private final SplittableRandom random;
     private long lastWriteNanos;
 
-    /** Whether the writes have stalled while a node had a quorum. */
+    /** Whether the writes have stalled while all nodes had a quorum. */
     boolean hasStalledWithQuorum;
 
     LastingFaults(long seed, Trace.Detail detail) {
@@ -69,9 +69,13 @@ final class LastingFaults {
 
     private void injectAndWatch() {
         cluster.run(Duration.ofSeconds(20));
+        boolean failsOnlyDisks = random.nextBoolean();
         for (SimHost host : simulation.running()) {
             boolean isSpared = host.raft().role() == RaftRole.LEADER && random.nextInt(4) > 0;
-            inject(host, isSpared ? NodeFault.NONE : anyNodeFault());
+            NodeFault fault = failsOnlyDisks
+                    ? Plan.any(random, NodeFault.DISK_FULL, NodeFault.DISK_HANG)
+                    : Plan.any(random, NodeFault.values());
+            inject(host, isSpared ? NodeFault.NONE : fault);
         }
         inject(Plan.any(random, StorageFault.values()));
         lastWriteNanos = cluster.nanos();
@@ -83,16 +87,6 @@ final class LastingFaults {
                 return;
             }
         }
-    }
-
-    /** Disk faults are the most frequent, because they leave the quorum intact. */
-    private NodeFault anyNodeFault() {
-        return Plan.any(
-                random,
-                NodeFault.DISK_FULL,
-                NodeFault.DISK_HANG,
-                Plan.any(random, NodeFault.values()),
-                Plan.any(random, NodeFault.values()));
     }
 
     private void inject(SimHost host, NodeFault fault) {
@@ -154,6 +148,6 @@ final class LastingFaults {
                         .anyMatch(alert -> world.inbox.openDirect.containsKey(alert.id())
                                 && alert.report().severity() == Severity.CRITICAL),
                 "writes have stalled for two minutes without an alert");
-        hasStalledWithQuorum = awake().stream().anyMatch(host -> host.raft().quorum());
+        hasStalledWithQuorum = awake().stream().allMatch(host -> host.raft().quorum());
     }
 }
