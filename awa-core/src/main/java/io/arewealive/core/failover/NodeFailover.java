@@ -9,6 +9,7 @@ import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.core.failover.jobs.rules.ScheduleRules;
 import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.leadership.ObsoleteCandidates;
 import io.arewealive.core.failover.leadership.Successors;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.CpuLimit;
@@ -71,6 +72,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     private final ControllerContext context;
     private final Function<NodeSnapshot, LeaseTiming> timing;
     private final LeadershipController leaderships;
+    private final ObsoleteCandidates obsoleteCandidates;
     private final JobController jobs;
     private final NodeLocks locks;
     private final StartupWait startup;
@@ -111,6 +113,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         this.losses = new LeaseLosses(threads.node(), context, new CpuThrottling(Path.of("/")));
         this.leaderships = new LeadershipController(
                 threads, context, elections, losses.listener(LeaseLosses.Work.LEADERSHIP), this);
+        this.obsoleteCandidates = new ObsoleteCandidates(context);
         this.jobs = new JobController(
                 threads,
                 schedules,
@@ -184,6 +187,9 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         }
         if (!started && JobRecords.existIn(context.records().snapshot())) {
             startThread(); // a node without jobs reports lost and overdue runs, too
+        }
+        if (!started && obsoleteCandidates.isResponsible()) {
+            startThread();
         }
     }
 
@@ -319,6 +325,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
             LeaseTiming current = timing.apply(context.snapshot().get());
             leaderships.evaluate(records, current);
             jobs.evaluate(records, context.snapshot().get(), current);
+            obsoleteCandidates.deleteIfDue();
             context.guard()
                     .filter(guard -> !elections.isDone() || !schedules.isDone())
                     .ifPresent(this::updateRecipients);

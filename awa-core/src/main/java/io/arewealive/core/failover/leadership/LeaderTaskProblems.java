@@ -63,14 +63,16 @@ public final class LeaderTaskProblems {
         return problems;
     }
 
-    /** Returns whether a candidate reports that the task of this leadership has failed. */
-    public static boolean hasFailed(String name, RecordSnapshot records) {
+    /** Returns whether {@link #of} reports a failed task of this leadership, which it does only for nodes that are online. */
+    static boolean hasFailed(String name, RecordSnapshot records, ClusterStatus status) {
         return LeadershipStates.of(records)
                 .leaderships()
                 .getOrDefault(name, ClusterSnapshot.LeadershipState.UNKNOWN)
                 .candidates()
                 .stream()
-                .anyMatch(each -> !each.shownFailure().isEmpty());
+                .filter(each -> !each.shownFailure().isEmpty())
+                .anyMatch(each -> status.nodes().stream()
+                        .anyMatch(node -> node.id().equals(each.node()) && node.state() == NodeState.ONLINE));
     }
 
     /** Returns the problem of a task that has outlasted its lease, which only its own node knows. */

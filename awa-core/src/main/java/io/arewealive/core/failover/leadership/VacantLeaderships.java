@@ -82,22 +82,18 @@ public final class VacantLeaderships {
                         + wording.name(Remedies.deleteRecord(LeadershipRecords.HOLDERS.key(name))));
     }
 
-    /** Candidates that were deleted from the node table do not count, because they do not return. */
     private Optional<Problem> vacant(
             ClusterStatus status, LeadershipStatus leadership, RecordSnapshot records, Wording wording) {
         List<NodeStatus> candidates = status.nodes().stream()
                 .filter(node -> leadership.candidates().contains(node.name()))
                 .toList();
-        if (candidates.isEmpty()) {
-            return Optional.empty();
-        }
         String look = wording.name(Remedies.showLeadership(leadership.name()));
         boolean isElectable = candidates.stream()
                 .anyMatch(node ->
                         node.state() == NodeState.ONLINE && node.maintenance().isEmpty());
         long now = nanos.getAsLong();
         Vacancy vacancy = Vacancy.of(leadership.name(), records);
-        if (!isElectable || LeaderTaskProblems.hasFailed(leadership.name(), records)) {
+        if (!isElectable || LeaderTaskProblems.hasFailed(leadership.name(), records, status)) {
             sinceNanos.remove(vacancy);
         } else if (now - sinceNanos.computeIfAbsent(vacancy, first -> now) >= MAX_VACANCY.toNanos()) {
             return Optional.of(new Problem(

@@ -302,9 +302,9 @@ public final class StatusAssembler {
         Leaderships known = lastLeaderships;
         if (known == null || known.records() != now || known.status() != status) {
             LeadershipView view = WriteFailures.hasOutdatedRecords(status)
-                    ? LeadershipView.ofOutdated(now)
-                    : LeadershipView.of(now, status.quorum());
-            known = new Leaderships(now, status, ColocatedPackages.next(now, view.withNext(status)));
+                    ? LeadershipView.ofOutdated(now, status)
+                    : LeadershipView.of(now, status);
+            known = new Leaderships(now, status, ColocatedPackages.next(now, view.withNext()));
             lastLeaderships = known;
         }
         List<LeadershipStatus> leaderships = known.rows();

@@ -32,6 +32,8 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeadershipViewTest {
 
@@ -65,8 +67,7 @@ class LeadershipViewTest {
 
     @Test
     void readsLeaderFromRecords() {
-        List<LeadershipStatus> shown =
-                LeadershipView.of(RecordSnapshot.of(store), true).leaderships();
+        List<LeadershipStatus> shown = shown(true, NodeState.ONLINE, NodeState.OFFLINE);
 
         assertEquals(
                 List.of(new LeadershipStatus(
@@ -84,10 +85,8 @@ class LeadershipViewTest {
     /** Without a quorum, this node does not notice if another one becomes leader. */
     @Test
     void reportsNoLeaderWithoutQuorum() {
-        LeadershipView.of(RecordSnapshot.of(store), true).leaderships();
-
         LeadershipStatus shown =
-                LeadershipView.of(RecordSnapshot.of(store), false).leaderships().get(0);
+                shown(false, NodeState.ONLINE, NodeState.ONLINE).get(0);
 
         assertEquals(Optional.empty(), shown.leader());
         assertEquals(OptionalLong.empty(), shown.token());
@@ -117,7 +116,7 @@ class LeadershipViewTest {
                 List.of(),
                 vacancies.problems(
                         statusWith(true, NodeState.OFFLINE),
-                        LeadershipView.of(RecordSnapshot.of(store), true).leaderships(),
+                        shown(true, NodeState.OFFLINE),
                         "report"::equals,
                         records.snapshot(),
                         Wording.COMMANDS),
@@ -170,14 +169,70 @@ class LeadershipViewTest {
                 problems(true, NodeState.ONLINE, NodeState.ONLINE));
     }
 
+    @Test
+    void namesakeOfADeletedCandidateIsNoCandidate() {
+        write(new KvWrite.Unset("awa/leadership/report"));
+        addCandidate(new Candidate(id("former"), "db-3", 0, true, "", "", ""));
+        NodeState[] states = {NodeState.OFFLINE, NodeState.OFFLINE, NodeState.ONLINE};
+
+        assertEquals(List.of("db-1", "db-2"), shown(true, states).get(0).candidates());
+        assertEquals(
+                "it has no leader: none of its candidates is online (db-1, db-2)",
+                problems(true, states).get(0).message());
+    }
+
+    @Test
+    void renamedCandidateIsListedUnderItsCurrentName() {
+        addCandidate(new Candidate(id("db-2"), "db-3", 0, false, "", "", ""));
+
+        LeadershipStatus shown = LeadershipView.of(
+                        records.snapshot(), statusWith(true, NodeState.ONLINE, NodeState.ONLINE, NodeState.ONLINE))
+                .withNext()
+                .get(0);
+
+        assertEquals(List.of("db-1", "db-2"), shown.candidates());
+        assertEquals(Optional.of("db-2"), shown.next());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db-1, INFO", "db-2, WARNING", "deleted, WARNING"})
+    void onlyAFailureOnAnOnlineNodeExplainsALongVacancy(String failed, Severity severity) {
+        write(new KvWrite.Unset("awa/leadership/report"));
+        addCandidate(new Candidate(id(failed), failed, 0, true, "", "no queue", ""));
+        var unused = problems(true, NodeState.ONLINE, NodeState.OFFLINE);
+
+        nanos += Duration.ofMinutes(1).toNanos();
+
+        assertEquals(
+                severity,
+                problems(true, NodeState.ONLINE, NodeState.OFFLINE).get(0).severity());
+    }
+
+    @Test
+    void recordsOfDeletedNodesAreDeletedInBatches() {
+        for (int i = 0; i <= ObsoleteCandidates.MAX_PER_WRITE; i++) {
+            addCandidate("container-" + i);
+        }
+        ClusterStatus status = statusWith(true, NodeState.ONLINE, NodeState.OFFLINE);
+
+        for (int expected : List.of(ObsoleteCandidates.MAX_PER_WRITE, 1)) {
+            List<KvWrite> deletions = ObsoleteCandidates.deletions(records.snapshot(), status);
+            assertEquals(expected, deletions.size());
+            write(new KvWrite.All(deletions));
+        }
+
+        assertEquals(2, records.snapshot().all(LeadershipRecords.CANDIDATES).size());
+    }
+
+    private List<LeadershipStatus> shown(boolean quorum, NodeState... states) {
+        return LeadershipView.of(RecordSnapshot.of(store), statusWith(quorum, states))
+                .withPrefix("");
+    }
+
     /** Returns the problems if db-1, db-2 … are in these states. */
     private List<Problem> problems(boolean quorum, NodeState... states) {
         return vacancies.problems(
-                statusWith(quorum, states),
-                LeadershipView.of(RecordSnapshot.of(store), quorum).leaderships(),
-                name -> false,
-                records.snapshot(),
-                Wording.COMMANDS);
+                statusWith(quorum, states), shown(quorum, states), name -> false, records.snapshot(), Wording.COMMANDS);
     }
 
     /** Returns a cluster status in which db-1, db-2 … are in these states. */
@@ -208,10 +263,12 @@ class LeadershipViewTest {
     }
 
     private void addCandidate(String node) {
+        addCandidate(new Candidate(id(node), node, 0, false, "", "", ""));
+    }
+
+    private void addCandidate(Candidate candidate) {
         write(new KvWrite.Set(
-                "awa/candidate/report/" + id(node),
-                LeadershipRecords.CANDIDATES.write(new Candidate(id(node), node, 0, false, "", "", "")),
-                0));
+                "awa/candidate/report/" + candidate.node(), LeadershipRecords.CANDIDATES.write(candidate), 0));
     }
 
     private void write(KvWrite write) {

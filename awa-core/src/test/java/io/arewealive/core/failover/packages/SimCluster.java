@@ -210,7 +210,9 @@ final class SimCluster {
     }
 
     PackageStatus shown() {
-        return PackageSection.read(records(), LeadershipView.of(records(), true).leaderships(), view().status())
+        ClusterStatus status = view().status();
+        return PackageSection.read(
+                        records(), LeadershipView.lastKnown(records(), status).withPrefix(""), status)
                 .get(0);
     }
 

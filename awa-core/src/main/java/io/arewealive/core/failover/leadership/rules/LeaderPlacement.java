@@ -130,7 +130,7 @@ final class LeaderPlacement {
             }
         }
         snapshot.leadershipState(name).candidates().stream()
-                .filter(each -> !order.contains(each))
+                .filter(each -> !order.contains(each) && neighbour(each.node()).isPresent())
                 .forEach(each ->
                         why.add(each.name() + (isOnline(each, snapshot) ? " has no task for it" : " is not online")));
         return why;

@@ -30,6 +30,7 @@ public final class Succession {
             for (String name : names) {
                 new LeaderPlacement(name, afterLoss, plan.successorOf(name))
                         .first()
+                        .map(first -> nodes.get(first.node()))
                         .ifPresent(first -> next.put(name, first.name()));
             }
         });

@@ -67,7 +67,9 @@ public record PackagesSnapshot(
                                     desired.renamed(names), records.revision(PackageRecords.DESIRED_STATES, name))));
         }
         Map<String, PackageStatus> packages = new TreeMap<>();
-        PackageSection.read(records, LeadershipView.of(records, true).leaderships()).stream()
+        PackageSection.read(
+                        records, LeadershipView.lastKnown(records, status).withPrefix(PackageStatus.LEADERSHIP_PREFIX))
+                .stream()
                 .filter(each -> definitions.containsKey(each.name()))
                 .forEach(each -> packages.put(each.name(), each));
         return new PackagesSnapshot(records, definitions, desiredStates, packages, status, reporters, wall);

@@ -46,6 +46,22 @@ class PlacementTest {
         }
     }
 
+    @Test
+    void reasonsOmitACandidateThatIsNotInTheNodeTable() {
+        ClusterSnapshot all = Elections.of("a bx c");
+        var withoutC = new ClusterSnapshot(
+                all.self(),
+                all.name(),
+                true,
+                all.leadershipStates(),
+                Elections.of("a bx").nodes(),
+                true);
+
+        assertEquals(
+                List.of("priority 0, 1 candidate is online", "b is not online"),
+                new LeaderPlacement("0", withoutC).why(Elections.id('a')));
+    }
+
     @ParameterizedTest
     @CsvSource({"a* b+, true", "a* b, false", "a* b+m, false", "a* b+!, false", "a* b+x, false"})
     void onlyAHealthyCandidateWithAHigherPriorityPreempts(String candidates, boolean preempts) {
