@@ -1,9 +1,9 @@
 package io.arewealive.standalone.clustd;
 
+import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.failover.hook.ScriptDriver.Script;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +26,9 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
  * @param path the file; {@code cwd} is relative to its directory
  */
 public record ClustdFile(Path path) {
+
+    /** The parser has a similar limit, but checks it only between two values. */
+    private static final int MAX_MEBIBYTES = 3;
 
     private static final String ENV = "script.env.";
     private static final Set<String> MAPS = Set.of("script", "script.env");
@@ -89,8 +92,11 @@ public record ClustdFile(Path path) {
     }
 
     private Optional<Node> load() {
-        try (InputStream in = Files.newInputStream(path)) {
-            return new Compose(LoadSettings.builder().build()).composeInputStream(in);
+        try {
+            byte[] content = SmallFile.read(path, MAX_MEBIBYTES << 20)
+                    .orElseThrow(() -> wrong("it has more than " + MAX_MEBIBYTES
+                            + " MiB; specify the config.yml of clustd's shell driver"));
+            return new Compose(LoadSettings.builder().build()).composeInputStream(new ByteArrayInputStream(content));
         } catch (MarkedYamlEngineException e) {
             throw wrong(e.getProblemMark()
                             .map(mark -> "line " + (mark.getLine() + 1) + ": ")

@@ -99,6 +99,14 @@ class ClustdFileTest {
         assertTrue(message.startsWith(home.resolve("config.yml") + ": " + expected), message);
     }
 
+    @Test
+    void refusesALargeFileWithoutParsingIt() {
+        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> read("a".repeat(4 << 20)))
+                .getMessage());
+
+        assertTrue(message.contains("it has more than 3 MiB"), message);
+    }
+
     private Script read(String text) throws IOException {
         return new ClustdFile(Files.writeString(home.resolve("config.yml"), text)).script(MINUTE);
     }

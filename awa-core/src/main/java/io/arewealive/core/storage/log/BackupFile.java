@@ -35,6 +35,9 @@ public record BackupFile(
     /** The maximum size of a backup that is read. */
     public static final long MAX_BYTES = 1L << 30;
 
+    /** The size of the magic number, the format and the checksum. */
+    public static final int MIN_BYTES = Long.BYTES + 2 * Integer.BYTES;
+
     static final int FORMAT = 1;
 
     private static final long MAGIC = 0x4157412d42414b0aL; // "AWA-BAK\n"
@@ -63,13 +66,16 @@ public record BackupFile(
     }
 
     /**
-     * Reads a backup and verifies it completely.
+     * Checks the first {@link #MIN_BYTES} bytes of a file, so that a caller need not read the rest of another kind of file.
      *
-     * @throws BadBackupException if the file is not a backup, was created by newer software, is truncated or damaged
+     * @throws BadBackupException if the file is not a backup, or was created by newer software
      */
-    public static BackupFile read(byte[] file) {
-        var in = new WireReader(Bytes.owning(file));
-        if (file.length < Long.BYTES + Integer.BYTES + CHECK || in.i64() != MAGIC) {
+    public static void checkBeginning(byte[] beginning) {
+        readFormat(new WireReader(Bytes.owning(beginning)), beginning.length);
+    }
+
+    private static void readFormat(WireReader in, int length) {
+        if (length < MIN_BYTES || in.i64() != MAGIC) {
             throw new BadBackupException("it is not an AWA backup");
         }
         int format = in.i32();
@@ -78,6 +84,16 @@ public record BackupFile(
                     "it has format " + format + ", but this version of AWA supports only formats up to " + FORMAT
                             + "; restore it with the version that created it, or a newer one");
         }
+    }
+
+    /**
+     * Reads a backup and verifies it completely.
+     *
+     * @throws BadBackupException if the file is not a backup, was created by newer software, is truncated or damaged
+     */
+    public static BackupFile read(byte[] file) {
+        var in = new WireReader(Bytes.owning(file));
+        readFormat(in, file.length);
         int body = file.length - CHECK;
         int check = new WireReader(file, body, CHECK).i32();
         if (check != SegmentBlock.checksum(0, 0, file, 0, body)) {

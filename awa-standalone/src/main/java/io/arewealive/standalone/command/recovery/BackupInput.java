@@ -7,6 +7,7 @@ import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
+import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -26,13 +27,30 @@ record BackupInput(Path file, Restoration restoration) {
                 throw new CommandFailed(
                         Exit.BAD_INPUT, file + " has " + Files.size(source) + " bytes and is not an AWA backup");
             }
-            return new BackupInput(file, Restoration.of(Files.readAllBytes(source)));
+            return new BackupInput(file, Restoration.of(content(source)));
         } catch (NoSuchFileException e) {
             throw new CommandFailed(Exit.BAD_INPUT, "no such file: " + file);
         } catch (IOException e) {
             throw new CommandFailed(Exit.BAD_INPUT, "cannot read " + file + ": " + e);
         } catch (BadBackupException e) {
             throw notRestorable(file, e);
+        } catch (OutOfMemoryError e) {
+            throw new CommandFailed(
+                    Exit.FAILED,
+                    file + " begins like a backup, but does not fit into the heap of this command; run it again with"
+                            + " a larger heap, such as AWA_JAVA_OPTS=-Xmx4g");
+        }
+    }
+
+    /** A pipe or a device has no size, and can be read only once. */
+    private static byte[] content(Path source) throws IOException {
+        try (var in = new PushbackInputStream(Files.newInputStream(source), BackupFile.MIN_BYTES)) {
+            byte[] beginning = in.readNBytes(BackupFile.MIN_BYTES);
+            BackupFile.checkBeginning(beginning);
+            in.unread(beginning);
+            return Files.isRegularFile(source)
+                    ? Files.readAllBytes(source) // needs half the memory
+                    : in.readNBytes(Math.toIntExact(BackupFile.MAX_BYTES));
         }
     }
 
