@@ -18,7 +18,7 @@ show() {
 }
 
 query() {
-  show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts,ConditionResult,ControlGroup
+  show -p Id,LoadState,ActiveState,Result,Job,InvocationID,NRestarts,ConditionResult,ControlGroup,KillMode
   for each in $state; do
     case $each in
       Id=*) id=${each#*=} ;;
@@ -30,14 +30,19 @@ query() {
       NRestarts=*) restarts=${each#*=} ;;
       ConditionResult=*) condition=${each#*=} ;;
       ControlGroup=*) group=${each#*=} ;;
+      KillMode=*) kill_mode=${each#*=} ;;
     esac
   done
 }
 
-# After a stop timeout, a unit with SendSIGKILL=no is "failed" although its process still runs. Other results do not count, because a unit with
-# KillMode=process leaves its children behind on purpose. Uses the last query.
+# After a stop timeout, a unit with SendSIGKILL=no is "failed" although its process still runs. The result names only the first failure, such as that
+# of ExecStop, so other results count too, unless the unit leaves its children behind on purpose. Uses the last query.
 has_survivor() {
-  [ "$active:$result" = failed:timeout ] && [ -n "$group" ] &&
+  case $result:$kill_mode in
+    timeout:*) ;;
+    *:process | *:none) return 1 ;;
+  esac
+  [ "$active" = failed ] && [ -n "$group" ] &&
     grep -qrs --include=cgroup.procs . "/sys/fs/cgroup$group" "/sys/fs/cgroup/unified$group" "/sys/fs/cgroup/systemd$group"
 }
 
@@ -156,7 +161,7 @@ stop() {
     stop_parts
     # shellcheck disable=SC2086 # one argument for each service
     if any_survivor "$own" $parts; then
-      echo 'ocf-exit-reason:its stop timed out in systemd, and its processes are still running' >&2
+      echo 'ocf-exit-reason:it has failed in systemd, but its processes are still running' >&2
       while any_survivor "$own" $parts; do sleep 0.2; done
     fi
     exit 0
@@ -168,7 +173,8 @@ may_have_processes() {
   query
   case $active:$result in
     failed:timeout) ;;
-    inactive:* | failed:*) return 1 ;;
+    failed:*) has_survivor ;;
+    inactive:*) return 1 ;;
   esac
 }
 

@@ -207,23 +207,42 @@ class SystemdScriptIT {
     /** The path of the control group leads out of /sys/fs/cgroup, into the directory of the test. */
     @ParameterizedTest
     @CsvSource({
-        "failed, timeout, 4711, 1",
-        "failed, timeout, '', 7",
-        "failed, signal, 4711, 7",
-        "inactive, success, 4711, 7"
+        "failed, timeout, control-group, 4711, 1",
+        "failed, timeout, process, 4711, 1",
+        "failed, timeout, none, 4711, 1",
+        "failed, timeout, control-group, '', 7",
+        "failed, exit-code, control-group, 4711, 1",
+        "failed, signal, mixed, 4711, 1",
+        "failed, exit-code, control-group, '', 7",
+        "failed, signal, process, 4711, 7",
+        "failed, exit-code, none, 4711, 7",
+        "inactive, success, control-group, 4711, 7"
     })
-    void remainingProcessesCountOnlyAfterATimeout(String active, String result, String processes, int code)
-            throws Exception {
+    void remainingProcessesOfAFailedUnitCountUnlessItLeavesThemOnPurpose(
+            String active, String result, String killMode, String processes, int code) throws Exception {
         Files.writeString(home.resolve("cgroup.procs"), processes);
-        state("ActiveState=" + active + " Result=" + result + " ControlGroup=/../../.." + home);
+        state("ActiveState=" + active + " Result=" + result + " KillMode=" + killMode + " ControlGroup=/../../.."
+                + home);
 
         assertEquals(code, call(ResourceAction.MONITOR));
     }
 
-    @Test
-    void stopWaitsForAProcessThatSurvivesTheTimeoutOfSystemd() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"control-group, 4711, web.service", "control-group, '', ''", "process, 4711, ''"})
+    void killIncludesAFailedUnitOnlyIfAProcessHasSurvived(String killMode, String processes, String killed)
+            throws Exception {
+        Files.writeString(home.resolve("cgroup.procs"), processes);
+        state("Id=web.service ActiveState=failed Result=exit-code KillMode=" + killMode + " ControlGroup=/../../.."
+                + home);
+
+        assertEquals(killed, output("kill").strip());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"timeout", "exit-code"})
+    void stopWaitsForAProcessThatSystemdHasLeftBehind(String result) throws Exception {
         Files.writeString(home.resolve("cgroup.procs"), "4711");
-        state("ActiveState=failed Result=timeout ControlGroup=/../../.." + home);
+        state("ActiveState=failed Result=" + result + " KillMode=control-group ControlGroup=/../../.." + home);
         on("stop", "exit 0");
         on("show", "cp once on-show; [ $(grep -c ControlGroup calls) -lt 4 ] || : >cgroup.procs");
 
