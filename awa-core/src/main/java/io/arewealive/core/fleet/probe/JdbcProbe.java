@@ -11,36 +11,33 @@ import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
+import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** Connects to a database with a JDBC driver on the class path, and executes a statement. */
 final class JdbcProbe implements ObservingProbe {
 
-    /** The SQL states with which drivers report that no server has answered. */
-    private static final Set<String> NO_ANSWER = Set.of("08000", "08001", "08003", "08006", "08S01", "HYT00");
+    /** No query works on every database. HSQLDB, Derby and Db2 need the second one, and Oracle before 23 needs the third. */
+    private static final List<String> DEFAULT_QUERIES = List.of("SELECT 1", "VALUES 1", "SELECT 1 FROM DUAL");
 
-    /** The error of MySQL and MariaDB for too many connections. It comes before the handshake, and so without an SQL state. */
-    private static final int TOO_MANY_CONNECTIONS = 1040;
-
-    /** The class of SQL states for a missing right or table, which no restart brings back. */
-    private static final String ACCESS_RULE_VIOLATION = "42";
-
-    /** The SQL states for a statement that was canceled or has timed out, also while it waited for a lock. */
-    private static final Set<String> CANCELED = Set.of("57014", "55P03", "70100", "HY008", "HYT00");
-
-    /** The errors of MySQL for a lock wait timeout and for max_execution_time, which have no SQL state of their own. */
-    private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3024);
+    private static final String SQL_SERVER_PORT = "1433";
 
     /** A restart would abort whatever holds the lock, such as a schema migration. */
     private static final Observation SLOW_QUERY = Observation.of(
@@ -51,16 +48,20 @@ final class JdbcProbe implements ObservingProbe {
 
     private final String url;
     private final Properties login = new Properties();
-    private final String query;
+    private final List<String> queries;
     private final Driver driver;
     private volatile boolean hasLoggedIn;
+
+    /** The query that is tried first, so that a rejected one does not fill the log of the server. */
+    private volatile String accepted;
 
     private JdbcProbe(PartSettings settings) {
         url = settings.require("url");
         login.putAll(LoginLimits.of(url));
         settings.find("user").ifPresent(user -> login.setProperty("user", user));
         settings.find("password").ifPresent(password -> login.setProperty("password", password));
-        query = settings.find("query").orElse("SELECT 1");
+        queries = settings.find("query").map(List::of).orElse(DEFAULT_QUERIES);
+        accepted = queries.get(0);
         try {
             driver = DriverManager.getDriver(url);
         } catch (SQLException e) {
@@ -109,25 +110,14 @@ final class JdbcProbe implements ObservingProbe {
                 throw new SQLException("the driver does not accept the URL");
             }
             hasLoggedIn = true;
-            try (Statement statement = connection.createStatement()) {
-                statement.setQueryTimeout(Math.max(1, Math.toIntExact(timeout.toSeconds())));
-                statement.execute(query);
-                return Observation.HEALTHY;
-            } catch (SQLException e) {
-                if (isTimeout(e)) {
-                    return SLOW_QUERY;
-                }
-                boolean isOfStatement = String.valueOf(e.getSQLState()).startsWith(ACCESS_RULE_VIOLATION);
-                return Observation.of(
-                        StateCode.STATEMENT_FAILED,
-                        String.valueOf(e.getMessage()),
-                        Presence.ANSWERING,
-                        isOfStatement ? Evidence.ACTION : Evidence.RESTART);
-            }
+            return query(connection, Math.max(1, Math.toIntExact(timeout.toSeconds())));
         } catch (SQLException e) {
-            if (isRefusalOfServer(e)) {
+            if (JdbcErrors.isRefusalOfServer(e)) {
                 return Observation.of(
                         silent(), ProbeCalls.NO_RESTART + ProbeCalls.reason(e), Presence.ANSWERING, Evidence.NONE);
+            }
+            if (!hasLoggedIn && !ProbeCalls.isCausedBy(e, IOException.class) && isPortClosed(timeout)) {
+                return Observation.of(silent(), ProbeCalls.reason(e), Presence.REFUSED, Evidence.RESTART);
             }
             throw e;
         }
@@ -138,17 +128,91 @@ final class JdbcProbe implements ObservingProbe {
         return hasLoggedIn ? Optional.of(SLOW_QUERY) : Optional.empty();
     }
 
-    private static boolean isTimeout(SQLException e) {
-        return e instanceof SQLTimeoutException
-                || CANCELED.contains(String.valueOf(e.getSQLState()))
-                || MYSQL_TIMEOUTS.contains(e.getErrorCode())
-                || ProbeCalls.isCausedBy(e, SocketTimeoutException.class);
+    private Observation query(Connection connection, int seconds) {
+        String first = accepted;
+        Optional<SQLException> failure = execute(connection, first, seconds);
+        if (failure.isEmpty()) {
+            return Observation.HEALTHY;
+        }
+        SQLException e = failure.get();
+        if (JdbcErrors.isTimeoutOrConflict(e)) {
+            return SLOW_QUERY;
+        }
+        boolean isRejected = JdbcErrors.isOfStatement(e);
+        for (String other : queries) {
+            if (isRejected
+                    && !other.equals(first)
+                    && execute(connection, other, seconds).isEmpty()) {
+                accepted = other;
+                return Observation.HEALTHY;
+            }
+        }
+        // A server that needs another default query is restarted only if it does not answer.
+        boolean needsRestart = !isRejected
+                && first.equals(queries.get(0))
+                && (JdbcErrors.hasKnownClass(e) || !isValid(connection, seconds));
+        return Observation.of(
+                StateCode.STATEMENT_FAILED,
+                String.valueOf(e.getMessage()),
+                Presence.ANSWERING,
+                needsRestart ? Evidence.RESTART : Evidence.ACTION);
     }
 
-    /** A server that refuses a login, has too many clients, or recovers, is running. */
-    private static boolean isRefusalOfServer(SQLException e) {
-        String state = e.getSQLState();
-        return e.getErrorCode() == TOO_MANY_CONNECTIONS
-                || (state != null && !NO_ANSWER.contains(state) && !ProbeCalls.isCausedBy(e, IOException.class));
+    private static Optional<SQLException> execute(Connection connection, String query, int seconds) {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(seconds);
+            statement.execute(query);
+            return Optional.empty();
+        } catch (SQLException e) {
+            return Optional.of(e);
+        }
+    }
+
+    private static boolean isValid(Connection connection, int seconds) {
+        try {
+            return connection.isValid(seconds);
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    /** SQL Server's driver reports a refused connection and an unknown host with the same state, without a cause, and in the user's language. */
+    private boolean isPortClosed(Duration timeout) {
+        try {
+            List<InetSocketAddress> addresses = serverAddresses();
+            return !addresses.isEmpty() && addresses.stream().allMatch(address -> refuses(address, timeout));
+        } catch (UnknownHostException | SQLException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static boolean refuses(InetSocketAddress address, Duration timeout) {
+        try (var socket = new Socket()) {
+            socket.connect(address, Math.toIntExact(timeout.toMillis()));
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
+    }
+
+    /** Returns the addresses if the driver states them under the standard names of JDBC. A named instance or a socket factory may use others. */
+    private List<InetSocketAddress> serverAddresses() throws SQLException, UnknownHostException {
+        Map<String, String> properties = new HashMap<>();
+        for (DriverPropertyInfo each : driver.getPropertyInfo(url, login)) {
+            if (each != null && each.value != null && !each.value.isEmpty()) {
+                properties.put(each.name, each.value);
+            }
+        }
+        String host = properties.get("serverName");
+        String port = properties.get("portNumber");
+        if (host == null
+                || port == null
+                || properties.containsKey("socketFactoryClass")
+                || (properties.containsKey("instanceName") && port.equals(SQL_SERVER_PORT))) {
+            return List.of();
+        }
+        return Stream.of(InetAddress.getAllByName(host))
+                .map(address -> new InetSocketAddress(address, Integer.parseInt(port)))
+                .toList();
     }
 }

@@ -1,0 +1,72 @@
+package io.arewealive.core.fleet.probe;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLTransactionRollbackException;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Says what an exception of a JDBC driver means, as far as the exception alone can tell. */
+final class JdbcErrors {
+
+    /** The SQL states with which drivers report that no server has answered. */
+    private static final Set<String> NO_ANSWER = Set.of("08000", "08001", "08003", "08006", "08S01", "HYT00");
+
+    /** The error of MySQL and MariaDB for too many connections. It comes before the handshake, and so without an SQL state. */
+    private static final int TOO_MANY_CONNECTIONS = 1040;
+
+    /** The SQL states for a syntax error, and for a missing permission, table, catalog or schema. */
+    private static final Pattern OF_STATEMENT = Pattern.compile("(42|3D|3F).*");
+
+    /** The SQL states for a statement that was canceled or has timed out, also while it waited for a lock. */
+    private static final Set<String> CANCELED = Set.of("57014", "57033", "55P03", "70100", "HY008", "HYT00");
+
+    /** The class of SQL states for a transaction that has lost a conflict with another one, such as a deadlock. */
+    private static final String ROLLBACK = "40";
+
+    /** The errors of MySQL for a lock wait timeout and for max_execution_time, which have no SQL state of their own. */
+    private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3024);
+
+    private static final int SQL_SERVER_LOCK_TIMEOUT = 1222;
+
+    /** The classes of the SQL standard, and those for the resources, internal errors and raised errors of PostgreSQL and Db2. */
+    private static final Pattern KNOWN_CLASS = Pattern.compile("([0-5A-H].|P0|XX)...");
+
+    private JdbcErrors() {}
+
+    /** Returns whether a statement was ended because it took too long or collided with another one. */
+    static boolean isTimeoutOrConflict(SQLException e) {
+        return e instanceof SQLTimeoutException
+                || e instanceof SQLTransactionRollbackException
+                || CANCELED.contains(state(e))
+                || state(e).startsWith(ROLLBACK)
+                || MYSQL_TIMEOUTS.contains(e.getErrorCode())
+                || (e.getErrorCode() == SQL_SERVER_LOCK_TIMEOUT && !hasKnownClass(e))
+                || ProbeCalls.isCausedBy(e, SocketTimeoutException.class);
+    }
+
+    /** Returns whether the server has rejected the statement for a reason that no restart changes. */
+    static boolean isOfStatement(SQLException e) {
+        return e instanceof SQLSyntaxErrorException
+                || OF_STATEMENT.matcher(state(e)).matches();
+    }
+
+    /** Returns whether the SQL state says what kind of error it is. SQLite has no states, and SQL Server has states such as S0001 for most errors. */
+    static boolean hasKnownClass(SQLException e) {
+        return KNOWN_CLASS.matcher(state(e)).matches();
+    }
+
+    /** A server that refuses a login, has too many clients, or recovers, is running. */
+    static boolean isRefusalOfServer(SQLException e) {
+        String state = e.getSQLState();
+        return e.getErrorCode() == TOO_MANY_CONNECTIONS
+                || (state != null && !NO_ANSWER.contains(state) && !ProbeCalls.isCausedBy(e, IOException.class));
+    }
+
+    private static String state(SQLException e) {
+        return String.valueOf(e.getSQLState());
+    }
+}
