@@ -24,6 +24,7 @@ import io.arewealive.core.network.setup.ChannelThreads;
 import io.arewealive.core.network.setup.JGroupsVersions;
 import io.arewealive.core.network.transport.LoopbackTransport;
 import io.arewealive.core.network.transport.TcpTransport;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import java.net.BindException;
@@ -85,13 +86,15 @@ final class ManagedChannel implements FrameLink {
         lookupThreads = threads.pool("lookup", MAX_LOOKUP_THREADS);
         frames = new FramePort(listener);
 
+        var resolver = new HostResolver(options.listen().host());
         routes = new TableRoutes(
                 options.self(),
+                resolver,
                 lookupThreads,
                 threads::nowNanos,
                 options.timing().handshake());
         if (options.transport() == Transport.TCP) {
-            PeerDiscovery peers = new PeerDiscovery(lookupThreads, random, threads::nowNanos, viewMode);
+            PeerDiscovery peers = new PeerDiscovery(resolver, lookupThreads, random, threads::nowNanos, viewMode);
             TcpTransport tcp =
                     new TcpTransport(listener, threads, policy, options.keys(), routes, viewMode, peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);

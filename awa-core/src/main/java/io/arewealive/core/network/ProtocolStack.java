@@ -8,6 +8,7 @@ import io.arewealive.core.network.setup.ChannelOptions.Listen;
 import io.arewealive.core.network.setup.ChannelThreads;
 import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.core.network.transport.TcpTransport;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.security.OwnAddress;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -69,7 +70,7 @@ public final class ProtocolStack {
         tcp.setExternalPort(0);
         if (options.advertised().isPresent()) {
             Advertised advertised = options.advertised().get();
-            tcp.setExternalAddr(addressOf(advertised));
+            tcp.setExternalAddr(addressOf(advertised, options));
             tcp.setExternalPort(advertised.port());
         } else if (bind.isAnyLocalAddress()) {
             tcp.setExternalAddr(localAddress());
@@ -80,9 +81,10 @@ public final class ProtocolStack {
                 timing.handshake().toMillis());
     }
 
-    private static InetAddress addressOf(Advertised advertised) throws UnknownHostException {
+    private static InetAddress addressOf(Advertised advertised, ChannelOptions options) throws UnknownHostException {
+        var resolver = new HostResolver(options.listen().host());
         try {
-            return InetAddress.getByName(advertised.host());
+            return resolver.advertised(advertised.host(), options.peers());
         } catch (UnknownHostException e) {
             if (advertised.former().isEmpty()) {
                 throw e;

@@ -31,6 +31,7 @@ import io.arewealive.core.runtime.publish.KeyHistory;
 import io.arewealive.core.runtime.publish.KeyWatches;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.security.ClusterKeys;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
@@ -151,7 +152,11 @@ final class NodeRuntime {
                 opened.startMode().identityStore(opened.log(), channel));
         opened.keepLockedUntil(writer.closed());
         env.closeSequence().add(writer);
-        var reachabilityCheck = env.closeSequence().add(new ReachabilityCheck(threads, env.mailbox()));
+        var reachabilityCheck = env.closeSequence()
+                .add(new ReachabilityCheck(
+                        threads,
+                        env.mailbox(),
+                        new HostResolver(config.network().bind())::first));
         this.watches = env.closeSequence().add(new KeyWatches(threads, history));
         var dispatcher = new EffectDispatcher(
                 threads,

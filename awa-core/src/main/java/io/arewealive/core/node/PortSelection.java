@@ -2,6 +2,7 @@ package io.arewealive.core.node;
 
 import io.arewealive.StartException;
 import io.arewealive.core.network.setup.ChannelOptions;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.security.OwnAddress;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.types.HostPort;
@@ -68,7 +69,7 @@ record PortSelection(AwaConfig config, Optional<Path> dataDirectory) {
             InetAddress bind = InetAddress.getByName(config.network().bind());
             return bind.isAnyLocalAddress()
                     ? OwnAddress.ofThisMachine(host).isPresent()
-                    : List.of(InetAddress.getAllByName(host)).contains(bind);
+                    : new HostResolver(config.network().bind()).resolve(host).contains(bind);
         } catch (UnknownHostException e) {
             return false;
         }

@@ -20,7 +20,9 @@ import io.arewealive.core.network.Channel;
 import io.arewealive.core.remedy.StartRemedies;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.LogWriter;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LastStart;
@@ -28,7 +30,6 @@ import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.List;
@@ -115,7 +116,11 @@ final class StartMode {
     /** Returns the current address of this node's host name. The lookup is still cached. */
     private Optional<String> address() {
         try {
-            return Optional.of(InetAddress.getByName(config.identity().host()).getHostAddress());
+            List<String> peers =
+                    config.start().join().stream().map(HostPort::toString).toList();
+            return Optional.of(new HostResolver(config.network().bind())
+                    .advertised(config.identity().host(), peers)
+                    .getHostAddress());
         } catch (UnknownHostException e) {
             return previousAddress();
         }

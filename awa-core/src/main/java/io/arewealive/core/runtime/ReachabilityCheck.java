@@ -6,10 +6,12 @@ import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -32,12 +34,20 @@ public final class ReachabilityCheck implements AutoCloseable {
     /** The kernel gives up a connection after 3 s at the earliest, which Java reports like a refusal. Only a pause lets that happen. */
     private static final long MAX_REFUSAL_NANOS = Duration.ofMillis(2_500).toNanos();
 
+    private final Resolver resolver;
     private final Mailbox mailbox;
     private final Threads threads;
     private final ThreadPoolExecutor workers;
 
+    /** Finds the address at which this machine reaches a host. */
+    @FunctionalInterface
+    public interface Resolver {
+        InetAddress resolve(String host) throws UnknownHostException;
+    }
+
     /** Creates a check whose threads are started on demand and end when idle. */
-    public ReachabilityCheck(Threads threads, Mailbox mailbox) {
+    public ReachabilityCheck(Threads threads, Mailbox mailbox, Resolver resolver) {
+        this.resolver = resolver;
         this.mailbox = mailbox;
         this.threads = threads;
         this.workers = new RejectingExecutor(
@@ -55,8 +65,12 @@ public final class ReachabilityCheck implements AutoCloseable {
      */
     public void check(Effect.Dial dial) {
         workers.execute(() -> {
-            if (isRefused(new InetSocketAddress(dial.host(), dial.port()))) {
-                mailbox.result(new Input.DialRefused(dial.node()));
+            try {
+                if (isRefused(new InetSocketAddress(resolver.resolve(dial.host()), dial.port()))) {
+                    mailbox.result(new Input.DialRefused(dial.node()));
+                }
+            } catch (UnknownHostException e) {
+                // That is no evidence.
             }
         });
     }

@@ -35,7 +35,7 @@ public record OwnAddress(String text, String why) {
      * Returns the local address of the route to other nodes.
      *
      * @param peers {@code host} or {@code host:port} of nodes to reach; the first one that can be resolved and has a route determines the
-     *     address
+     *     address. A name that resolves to loopback, as this machine's own name may, counts only if no other peer has a route
      */
     public static OwnAddress choose(List<String> peers) {
         return choose(peers, OwnAddress::localAddressTowards);
@@ -43,17 +43,23 @@ public record OwnAddress(String text, String why) {
 
     /** A default route can start at a link-local address that other hosts do not reach, as that for IPv4 in some IPv6 pods. */
     static OwnAddress choose(List<String> peers, Function<InetSocketAddress, Optional<InetAddress>> routes) {
+        Optional<OwnAddress> towardsAlias = Optional.empty();
         for (String peer : peers) {
             InetSocketAddress address = parse(peer);
             if (!address.isUnresolved()) {
-                Optional<String> local = routes.apply(address)
+                Optional<OwnAddress> local = routes.apply(address)
                         .filter(own -> !own.isLinkLocalAddress()
                                 || address.getAddress().isLinkLocalAddress())
-                        .map(OwnAddress::plain);
-                if (local.isPresent()) {
-                    return new OwnAddress(local.get(), "the route to " + peer + " starts there");
+                        .map(own -> new OwnAddress(plain(own), "the route to " + peer + " starts there"));
+                if (HostResolver.isAlias(address.getHostString(), address.getAddress())) {
+                    towardsAlias = towardsAlias.or(() -> local);
+                } else if (local.isPresent()) {
+                    return local.get();
                 }
             }
+        }
+        if (towardsAlias.isPresent()) {
+            return towardsAlias.get();
         }
         return routes.apply(UNASSIGNED_ADDRESS)
                 .flatMap(local -> local.isLinkLocalAddress() ? routes.apply(UNASSIGNED_IPV6) : Optional.of(local))

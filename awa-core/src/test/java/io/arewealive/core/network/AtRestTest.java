@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.network.peers.PeerAddress;
 import io.arewealive.core.network.peers.PeerDiscovery;
 import io.arewealive.core.network.peers.ViewMode;
+import io.arewealive.core.security.HostResolver;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -136,7 +137,8 @@ class AtRestTest {
 
         Node(Address name, IpAddress place, int seed) {
             this.place = place;
-            discovery = new PeerDiscovery(Runnable::run, new SplittableRandom(seed), () -> 0, new ViewMode());
+            discovery = new PeerDiscovery(
+                    new HostResolver("127.0.0.1"), Runnable::run, new SplittableRandom(seed), () -> 0, new ViewMode());
             discovery.setOwnAddresses(place::equals);
             discovery.sendCacheOnJoin(false);
             Wire wire = new Wire(name);

@@ -35,7 +35,7 @@ public class ReachabilityCheckIT {
 
     private final Mailbox mailbox = new Mailbox();
     private final ReachabilityCheck reachability =
-            new ReachabilityCheck(new Threads("dialer-it", System::nanoTime), mailbox);
+            new ReachabilityCheck(new Threads("dialer-it", System::nanoTime), mailbox, InetAddress::getByName);
 
     @AfterEach
     void close() {

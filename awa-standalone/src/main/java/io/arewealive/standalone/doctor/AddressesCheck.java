@@ -1,6 +1,7 @@
 package io.arewealive.standalone.doctor;
 
 import io.arewealive.config.Setting;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.security.OwnAddress;
 import io.arewealive.core.settings.AwaConfig;
 import java.net.InetAddress;
@@ -60,7 +61,8 @@ final class AddressesCheck {
         String host = config.identity().host();
         String said = "other nodes connect to " + host + " " + origin(config, HOST);
         try {
-            InetAddress[] addresses = InetAddress.getAllByName(host);
+            InetAddress[] addresses =
+                    new HostResolver(config.network().bind()).resolve(host).toArray(InetAddress[]::new);
             String list = String.join(
                     ", ",
                     Arrays.stream(addresses).map(InetAddress::getHostAddress).toList());
@@ -71,10 +73,14 @@ final class AddressesCheck {
                         whole + ", which is not an address of this machine",
                         "this is expected behind a NAT router; otherwise set " + HOST);
             }
-            boolean loopback = Arrays.stream(addresses).allMatch(InetAddress::isLoopbackAddress);
+            boolean loopback = new HostResolver(config.network().bind())
+                    .advertised(host, List.of())
+                    .isLoopbackAddress();
             return loopback && !config.network().isLoopback()
                     ? Finding.fail(
-                            SUBJECT, whole + ", a loopback address that other machines cannot reach", "set " + HOST)
+                            SUBJECT,
+                            whole + ", a loopback address that other machines cannot reach",
+                            "set " + BIND + " and " + HOST + " to an address of this machine")
                     : Finding.ok(SUBJECT, whole);
         } catch (UnknownHostException e) {
             return Finding.fail(

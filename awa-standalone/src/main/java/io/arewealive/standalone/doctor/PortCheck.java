@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.status.NodeStatus;
@@ -26,15 +27,18 @@ final class PortCheck {
                         .filter(node -> node.id().equals(status.viewerId()))
                         .findFirst());
         if (self.isPresent()) {
-            return List.of(answers(self.get().host(), self.get().port()));
+            String bind = context.config()
+                    .map(config -> config.network().bind())
+                    .orElse(self.get().host());
+            return List.of(answers(self.get().host(), self.get().port(), new HostResolver(bind)));
         }
         return context.config().map(PortCheck::free).map(List::of).orElse(List.of());
     }
 
-    private static Finding answers(String host, int port) {
+    private static Finding answers(String host, int port, HostResolver resolver) {
         String where = host + ":" + port;
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(resolver.first(host), port), TIMEOUT_MILLIS);
             return Finding.ok(SUBJECT, "the local server responds at " + where);
         } catch (IOException e) {
             return Finding.warn(

@@ -1,6 +1,7 @@
 package io.arewealive.core.network.peers;
 
 import io.arewealive.core.consensus.liveness.Ring;
+import io.arewealive.core.security.HostResolver;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ public final class PeerDiscovery extends Discovery {
     /** The number of members that call absent nodes. The oldest ones do, since they have seen the most nodes. */
     public static final int CALLERS = 3;
 
+    private final HostResolver resolver;
     private final Executor executor;
     private final AbsentNodes absentNodes;
     private final RandomGenerator random;
@@ -93,9 +95,11 @@ public final class PeerDiscovery extends Discovery {
 
     private int attempts;
 
-    public PeerDiscovery(Executor executor, RandomGenerator random, LongSupplier nanos, ViewMode viewMode) {
+    public PeerDiscovery(
+            HostResolver resolver, Executor executor, RandomGenerator random, LongSupplier nanos, ViewMode viewMode) {
         this.viewMode = viewMode;
         this.absentNodes = new AbsentNodes(nanos);
+        this.resolver = resolver;
         this.executor = executor;
         this.random = random;
         return_entire_cache = true; // so that any member can name the coordinator to a new node
@@ -382,7 +386,7 @@ public final class PeerDiscovery extends Discovery {
             try {
                 executor.execute(() -> {
                     try {
-                        List<InetAddress> all = List.of(InetAddress.getAllByName(peer.host()));
+                        List<InetAddress> all = resolver.resolve(peer.host());
                         resolutionListener.accept(peer, all);
                         shuffled(all).forEach(address -> askConfigured(new IpAddress(address, peer.port())));
                     } catch (UnknownHostException e) {

@@ -1,7 +1,7 @@
 package io.arewealive.core.network.peers;
 
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.node.NodeId;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +29,7 @@ public final class TableRoutes {
     private static final int MAX_WAITING_PER_LOOKUP = 16;
 
     private final NodeId self;
+    private final HostResolver resolver;
     private final Executor lookups;
     private final LongSupplier nanos;
     private final long duplicateWaitNanos;
@@ -46,8 +47,10 @@ public final class TableRoutes {
      * @param lookups resolves host names
      * @param duplicateWait how long a node that is not at the address of its row contacts only that address, where the original of a copy answers
      */
-    public TableRoutes(NodeId self, Executor lookups, LongSupplier nanos, Duration duplicateWait) {
+    public TableRoutes(
+            NodeId self, HostResolver resolver, Executor lookups, LongSupplier nanos, Duration duplicateWait) {
         this.self = self;
+        this.resolver = resolver;
         this.lookups = lookups;
         this.nanos = nanos;
         this.duplicateWaitNanos = duplicateWait.toNanos();
@@ -149,7 +152,7 @@ public final class TableRoutes {
 
     private void lookUp(NodeId node, PeerAddress row) {
         try {
-            var address = new IpAddress(InetAddress.getByName(row.host()), row.port());
+            var address = new IpAddress(resolver.first(row.host()), row.port());
             takeWaiting(node).forEach(action -> action.accept(address));
         } catch (UnknownHostException e) {
             takeWaiting(node); // the node is unreachable, which the failure detector reports

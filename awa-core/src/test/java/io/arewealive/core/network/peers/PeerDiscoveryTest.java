@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.security.HostResolver;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,8 +37,8 @@ class PeerDiscoveryTest {
             .toList();
 
     private final Transport transport = new Transport();
-    private final PeerDiscovery discovery =
-            new PeerDiscovery(Runnable::run, new SplittableRandom(1), () -> 0, new ViewMode());
+    private final PeerDiscovery discovery = new PeerDiscovery(
+            new HostResolver("127.0.0.1"), Runnable::run, new SplittableRandom(1), () -> 0, new ViewMode());
 
     PeerDiscoveryTest() {
         discovery.setDownProtocol(transport);

@@ -11,6 +11,7 @@ import io.arewealive.core.network.frames.ProtocolListener;
 import io.arewealive.core.network.peers.TableRoutes;
 import io.arewealive.core.network.peers.ViewMode;
 import io.arewealive.core.network.setup.ChannelThreads;
+import io.arewealive.core.security.HostResolver;
 import io.arewealive.node.NodeId;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -31,7 +32,8 @@ class TcpTransportTest {
     @ValueSource(booleans = {true, false})
     void recognizesMemberWhetherItsAddressArrivesBeforeOrAfterTheView(boolean addressFirst) throws Exception {
         var threads = new ChannelThreads("n", new Threads("n", System::nanoTime));
-        var routes = new TableRoutes(NodeId.random(), Runnable::run, System::nanoTime, Duration.ZERO);
+        var routes = new TableRoutes(
+                NodeId.random(), new HostResolver("127.0.0.1"), Runnable::run, System::nanoTime, Duration.ZERO);
         var transport = new TcpTransport(
                 mock(ProtocolListener.class),
                 threads,

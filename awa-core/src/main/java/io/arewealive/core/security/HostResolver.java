@@ -1,0 +1,59 @@
+package io.arewealive.core.security;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Resolves the host names of nodes as other machines do. Debian maps a machine's own name to 127.0.1.1 in {@code /etc/hosts}. Such a name means
+ * "this machine", but a node that listens on another address does not answer there, and other nodes must not be told to connect there.
+ *
+ * @param bind the address on which this node listens
+ */
+public record HostResolver(String bind) {
+
+    /** These mean loopback on every machine. */
+    private static final Pattern ADDRESS_OR_LOCALHOST = Pattern.compile("(?i)[\\d.]+|.*:.*|.*\\blocalhost\\b.*");
+
+    /** Returns the addresses at which this machine reaches a host; at least one. */
+    public List<InetAddress> resolve(String host) throws UnknownHostException {
+        List<InetAddress> all = List.of(InetAddress.getAllByName(host));
+        if (all.stream().noneMatch(address -> isAlias(host, address))) {
+            return all;
+        }
+        InetAddress own = InetAddress.getByName(bind);
+        if (own.isLoopbackAddress()) {
+            return all;
+        }
+        List<InetAddress> external =
+                all.stream().filter(address -> !address.isLoopbackAddress()).toList();
+        if (!external.isEmpty()) {
+            return external;
+        }
+        return own.isAnyLocalAddress() ? all : List.of(own);
+    }
+
+    /** Returns the first of these addresses. */
+    public InetAddress first(String host) throws UnknownHostException {
+        return resolve(host).get(0);
+    }
+
+    /**
+     * Returns the address that this node advertises for its own host.
+     *
+     * @param peers the nodes whose route selects the address if this node listens on all of them
+     */
+    public InetAddress advertised(String host, List<String> peers) throws UnknownHostException {
+        InetAddress first = first(host);
+        return isAlias(host, first) && InetAddress.getByName(bind).isAnyLocalAddress()
+                ? InetAddress.getByName(OwnAddress.choose(peers).text())
+                : first;
+    }
+
+    /** Returns whether a host name resolves to a loopback address here, although it may have another address elsewhere. */
+    static boolean isAlias(String host, InetAddress address) {
+        return address.isLoopbackAddress()
+                && !ADDRESS_OR_LOCALHOST.matcher(host).matches();
+    }
+}
