@@ -344,7 +344,12 @@ final class ManagedChannel implements FrameLink {
                     StartException.Reason.NOT_YET,
                     listen.host()
                             + " is currently not an address of this machine; start again when its network is up, or"
-                            + " set awa.bind to one of its current addresses",
+                            + " set awa.bind to one of its current addresses. If the address has changed, also make"
+                            + " sure that other nodes reach this one at awa.node.host (now "
+                            + options.advertised()
+                                    .map(ChannelOptions.Advertised::host)
+                                    .orElse(listen.host())
+                            + "); see \"Change a node's address\" in docs/recovery.md",
                     cause);
         }
         String ports = listen.portIsFixed()

@@ -47,7 +47,8 @@ final class AddressesCheck {
                 return Finding.fail(
                         SUBJECT,
                         said + ", which is not an address of this machine",
-                        "set " + BIND + " to one of its addresses");
+                        "set " + BIND + " to one of its addresses; if the address has changed, also correct " + HOST
+                                + " (now " + config.identity().host() + ")");
             }
             return config.network().isLoopback()
                     ? Finding.ok(SUBJECT, said + ": reachable only from this machine")
