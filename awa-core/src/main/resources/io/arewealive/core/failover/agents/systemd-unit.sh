@@ -5,7 +5,7 @@
 #   probe         reports the state
 #   monitor       the same during a run, with the restarts by systemd, which are counted in the file $AWA_RESOURCE_FILE
 #   stopping      prints the unit for which a stop is waiting, and fails if there is none
-#   inspect       prints properties of the unit, the stop limits of the services that stop with it, and what else starts it
+#   inspect       prints properties of the unit, the stop limits of the services that stop with it, what else starts it, and their commands
 # Indentation and lines with only a comment are removed before it runs.
 action=$1 unit=$2 restarts=0
 
@@ -304,6 +304,8 @@ inspect() {
   for trigger in $(triggers); do
     for target in $(boot_targets "$trigger"); do printf 'Trigger=%s %s\n' "$trigger" "$target"; done
   done
+  # shellcheck disable=SC2086 # one argument for each service
+  systemctl show -p Id,ExecStart,ExecStopPost -- "$unit" $parts
   exit 0
 }
 

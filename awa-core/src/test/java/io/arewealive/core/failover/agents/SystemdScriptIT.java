@@ -103,6 +103,37 @@ class SystemdScriptIT {
                         .size());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/usr/bin/docker run --rm --name web nginx, '', 1",
+        "/usr/bin/docker --context local container start -a web, '', 1",
+        "/usr/bin/docker compose -f /srv/web.yml up, '', 1",
+        "/bin/sh -c exec docker-compose up, '', 1",
+        "/usr/bin/docker run --name web nginx, /usr/bin/docker rm web, 1",
+        "/usr/bin/docker run --name web nginx, /usr/bin/docker rm -f web, 0",
+        "/usr/bin/docker compose up, /usr/bin/docker compose down, 0",
+        "/usr/bin/dockerd --exec-root run, '', 0",
+        "/opt/docker/bin/app run, '', 0"
+    })
+    void containerThatCanOutliveItsUnitIsAWarning(String start, String stopPost, int warnings) throws Exception {
+        Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
+        Files.writeString(home.resolve("commands"), """
+                ExecStopPost={ path=/usr/bin/docker ; argv[]=/usr/bin/docker kill other ; ignore_errors=no }
+                Id=web.service
+
+                ExecStart={ path=/bin/x ; argv[]=%s ; ignore_errors=no ; start_time=[n/a] }
+                ExecStopPost={ path=/bin/x ; argv[]=%s ; ignore_errors=yes ; stop_time=[n/a] }
+                Id=job.service
+                """.formatted(start, stopPost));
+        on("show", "cp once on-show; case $* in *ExecStart,ExecStopPost*web*job.service) cat commands; exit ;; esac");
+
+        List<String> found = new SystemdUnit("web", "web", Map.of())
+                .warnings(output("inspect").lines().toList(), List.of());
+
+        assertEquals(warnings, found.size(), found::toString);
+        assertTrue(found.stream().allMatch(each -> each.startsWith("job.service runs a Docker")), found::toString);
+    }
+
     @Test
     void restartsOfAnAdoptedUnitCountFromItsFirstCheck() throws Exception {
         state("ActiveState=active NRestarts=5");
