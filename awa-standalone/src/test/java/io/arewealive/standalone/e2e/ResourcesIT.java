@@ -63,10 +63,10 @@ class ResourcesIT {
             assertEquals(0, viewer.awa("package", "move", "db", "db-3").code());
             assertTrue(
                     agent.runs("other", "db-3") && !agent.runs("disk", "db-2"), "a run is stopped as it was started");
+            // AWA does not wait for the output of a successful start, so only the stop output is certain to be logged.
             await().atMost(Duration.ofMinutes(1))
-                    .until(
-                            servers.box(2)::log,
-                            log -> log.contains("db: INFO: start with ***") && log.contains("db: INFO: stop with ***"));
+                    .until(servers.box(2)::log, log -> log.contains("db: INFO: stop with ***"));
+            assertFalse(servers.box(2).log().contains("with hidden"), servers.box(2)::log);
 
             assertEquals(0, init(viewer, "web", agent.resources("web")).code());
             assertEquals(0, viewer.awa("package", "move", "web", "db-3").code());
