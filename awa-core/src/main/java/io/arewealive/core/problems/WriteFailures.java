@@ -4,6 +4,8 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Tells from a status why writes do not complete although there is a quorum. */
 public final class WriteFailures {
@@ -28,17 +30,22 @@ public final class WriteFailures {
 
     /** Returns true if the reporting node's copy of the records is not being updated, although it may have a quorum. */
     public static boolean hasOutdatedRecords(ClusterStatus status) {
-        return isDelayed(status) || hasDiskProblem(status, status.viewer());
+        return isDelayed(status) || hasOwnDiskProblem(status);
     }
 
-    /** Returns true if the node with this name cannot write its log. */
-    public static boolean hasDiskProblem(ClusterStatus status, String node) {
+    /** Returns true if the reporting node cannot write its log. */
+    public static boolean hasOwnDiskProblem(ClusterStatus status) {
+        return nodesWithDiskProblems(status).contains(status.viewer());
+    }
+
+    /** Returns the names of the nodes that cannot write their logs. */
+    public static Set<String> nodesWithDiskProblems(ClusterStatus status) {
+        Set<String> names = new HashSet<>();
         for (Problem problem : status.problems()) {
-            if (problem.code() == ProblemCode.LOG_NOT_WRITABLE
-                    && problem.subject().equals(node)) {
-                return true;
+            if (problem.code() == ProblemCode.LOG_NOT_WRITABLE) {
+                names.add(problem.subject());
             }
         }
-        return false;
+        return names;
     }
 }

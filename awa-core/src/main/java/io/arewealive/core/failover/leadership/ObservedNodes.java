@@ -7,6 +7,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Converts the nodes of a status into the form that the rules use. */
@@ -16,6 +17,7 @@ final class ObservedNodes {
 
     static Map<NodeId, ObservedNode> of(ClusterStatus status) {
         Map<NodeId, ObservedNode> neighbours = new TreeMap<>();
+        Set<String> diskProblems = WriteFailures.nodesWithDiskProblems(status);
         status.nodes()
                 .forEach(node -> neighbours.put(
                         node.id(),
@@ -24,7 +26,7 @@ final class ObservedNodes {
                                 node.id().equals(status.viewerId()) || node.state() == NodeState.ONLINE,
                                 node.role() == Role.LEADER,
                                 node.maintenance().isPresent(),
-                                WriteFailures.hasDiskProblem(status, node.name()))));
+                                diskProblems.contains(node.name()))));
         return neighbours;
     }
 }

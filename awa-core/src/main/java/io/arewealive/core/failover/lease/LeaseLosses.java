@@ -5,7 +5,6 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.problems.WriteFailures;
-import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -103,8 +102,7 @@ public final class LeaseLosses {
     }
 
     private Cause findCause(long silentNanos) {
-        ClusterStatus status = context.snapshot().get().status();
-        if (WriteFailures.hasDiskProblem(status, status.viewer())) {
+        if (WriteFailures.hasOwnDiskProblem(context.snapshot().get().status())) {
             return new Cause("this node could not write its log", "free disk space, or repair the disk", false, false);
         }
         Optional<Long> percent = throttling.percent(now());

@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimHost;
+import io.arewealive.event.Event;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ClusterStatus;
@@ -52,6 +53,12 @@ class WriteStallTest {
         cluster.repairDisk(followers.get(0));
         cluster.run(SOON);
         IntStream.rangeClosed(1, size).forEach(number -> assertEquals(Optional.empty(), stall(number)));
+        assertEquals(
+                List.of(Severity.CRITICAL, Severity.INFO),
+                cluster.host(leader).events.stream()
+                        .filter(event -> event.message().startsWith("writes "))
+                        .map(Event::severity)
+                        .toList());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.WriteProgress;
+import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -12,6 +13,7 @@ import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -69,7 +71,32 @@ public final class WriteStallDetector {
         }
         context.member().writeProgressChanged(next);
         context.changes().changedNow();
+        if (next == WriteProgress.STALLED || before == WriteProgress.STALLED) {
+            report(next == WriteProgress.STALLED);
+        }
         return true;
+    }
+
+    /** Publishes a local event, which also appears in this node's log and as a JMX notification. */
+    private void report(boolean isStalled) {
+        if (!isStalled) {
+            context.localEvents()
+                    .add(EventType.DEGRADED, Severity.INFO, "cluster", "writes complete again", Map.of("over", "true"));
+            return;
+        }
+        boolean isMuted = context.state()
+                .failureDecisions()
+                .maintenances()
+                .ofCluster(context.wallMillis())
+                .isPresent();
+        String message = problem(context).orElseThrow().message();
+        context.localEvents()
+                .add(
+                        EventType.DEGRADED,
+                        isMuted ? Severity.INFO : Severity.CRITICAL,
+                        "cluster",
+                        message,
+                        Map.of("problem", message));
     }
 
     private WriteProgress measured() {
