@@ -31,8 +31,14 @@ import java.util.function.BooleanSupplier;
  *
  * @param isKeyed whether the node authenticates itself to other nodes with keys
  * @param hasHostChannel whether the node uses a channel of the application, which reports no connections
+ * @param hasInProcessDatabase tells whether the discovery table is in a database that runs inside this process
  */
-record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, RemedyStyle remedyStyle) {
+record MachineSetup(
+        AwaConfig config,
+        boolean isKeyed,
+        boolean hasHostChannel,
+        BooleanSupplier hasInProcessDatabase,
+        RemedyStyle remedyStyle) {
 
     /** Returns the node table entry that this node announces. */
     Node self(NodeId id, int port) {
@@ -85,7 +91,12 @@ record MachineSetup(AwaConfig config, boolean isKeyed, boolean hasHostChannel, R
         return Optional.of(config.start().discovery())
                 .filter(DiscoverySettings::database)
                 .map(own -> new DiscoverySetup(
-                        own.quorum(), own.recover(), this::discoveryTimeout, hasReceivers, data.lineage()));
+                        own.quorum(),
+                        own.recover(),
+                        this::discoveryTimeout,
+                        hasReceivers,
+                        hasInProcessDatabase,
+                        data.lineage()));
     }
 
     /** Without any setting of the cluster, this node may use {@linkplain LeaseTimes its own lease}. */

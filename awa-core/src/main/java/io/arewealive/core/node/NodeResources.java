@@ -11,6 +11,7 @@ import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.HeapCheck;
 import io.arewealive.core.settings.types.HostPort;
+import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
@@ -83,6 +84,9 @@ final class NodeResources {
                 config,
                 keys.isPresent(),
                 HostChannels.of(env.plan()).isPresent(),
+                () -> storage.discoveryTable()
+                        .filter(DiscoveryTable::isInProcess)
+                        .isPresent(),
                 env.wording().style());
         this.log = opened.log().orElseGet(() -> data.openLog(LogOptions.standard(), env.nanos()));
         this.startMode = new StartMode(env.plan(), config, data, env.nanos(), env.wallClock()::millis);

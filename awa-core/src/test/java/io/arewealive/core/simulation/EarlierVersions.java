@@ -52,7 +52,8 @@ final class EarlierVersions {
                 facts.maxStoreBytes(),
                 facts.tieBreaker(),
                 facts.platform(),
-                protocol < Protocol.WRITE_STALLS ? WriteProgress.NORMAL : facts.writeProgress());
+                protocol < Protocol.WRITE_STALLS ? WriteProgress.NORMAL : facts.writeProgress(),
+                protocol >= Protocol.WRITE_STALLS && facts.isRegistered());
     }
 
     private static Message withoutStarts(Message message) {

@@ -70,6 +70,9 @@ public final class SimDatabase extends SimStorage {
     /** Whether writes that insert blocks fail, as if the database accepted only small statements. */
     public boolean rejectsLargeWrites;
 
+    /** Whether it stands for an embedded database, such as H2 in memory. */
+    public boolean isInProcess;
+
     /** Whether the nodes have alert receivers. */
     public boolean hasReceivers;
 
@@ -88,6 +91,7 @@ public final class SimDatabase extends SimStorage {
                 recover,
                 settings -> TIMEOUT,
                 () -> hasReceivers,
+                () -> host.databaseCopy.orElse(this).isInProcess,
                 host.lineage);
     }
 

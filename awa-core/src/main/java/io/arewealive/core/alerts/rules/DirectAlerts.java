@@ -168,8 +168,15 @@ public final class DirectAlerts {
                 isMuted ? Severity.INFO : Severity.CRITICAL,
                 "cluster",
                 "on " + status.viewer() + ": "
-                        + causes.stream().map(Problem::message).collect(Collectors.joining("; ")),
+                        + causes.stream().map(cause -> describe(cause, status)).collect(Collectors.joining("; ")),
                 causes.get(causes.size() - 1).remedy()));
+    }
+
+    /** The message of a disk problem does not name its node. */
+    private static String describe(Problem cause, ClusterStatus status) {
+        boolean isOfOtherNode =
+                cause.code() == ProblemCode.LOG_NOT_WRITABLE && !cause.subject().equals(status.viewer());
+        return isOfOtherNode ? "no quorum without " + cause.subject() + ": " + cause.message() : cause.message();
     }
 
     /** Work on the network of a node cuts it off. If the others have lost the quorum, too, they report that. */

@@ -51,6 +51,7 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Now;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.consensus.step.RoutedMessage;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.node.NodeId;
@@ -383,7 +384,7 @@ public final class NodeMachine {
         } else if (input instanceof Input.ClusterFormed formed) {
             clusterFormed(formed);
         } else if (input instanceof Input.DiscoveryAnswered answered) {
-            discovery.ifPresent(each -> each.answered(answered.request(), answered.answer()));
+            discoveryAnswered(answered);
         } else if (input instanceof Input.LogAnswered answered) {
             replication.logRequests().answered(answered.number(), answered.answer());
         } else if (input instanceof Input.SnapshotEncoded encoded) {
@@ -397,6 +398,14 @@ public final class NodeMachine {
             presence.memberReached(member.node());
         } else if (!search.handle(input)) {
             handleRequest(input);
+        }
+    }
+
+    private void discoveryAnswered(Input.DiscoveryAnswered answered) {
+        boolean wasRegistered = context.discovery().hasRegistered();
+        discovery.ifPresent(each -> each.answered(answered.request(), answered.answer()));
+        if (context.discovery().hasRegistered() != wasRegistered) {
+            presence.announceFacts(); // the other nodes then look for the row
         }
     }
 
@@ -635,6 +644,9 @@ public final class NodeMachine {
     }
 
     private void refused(Input.Refused refused) {
+        if (RefusalCause.of(refused.reason()) == RefusalCause.KEYS) {
+            discovery.ifPresent(each -> each.keysRefused(refused.from()));
+        }
         problems.refused(refused.from(), refused.reason())
                 .ifPresent(line -> context.emit(new Effect.LogLine(Severity.WARNING, line)));
         context.changes().changed();

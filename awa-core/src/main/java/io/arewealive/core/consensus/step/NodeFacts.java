@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param tieBreaker the tie-breaker that it is configured with; {@link TieBreakerPlace#NONE} if unknown
  * @param platform the platform it runs on
  * @param writeProgress whether the cluster completes writes, as far as it knows
+ * @param isRegistered whether this process has written its row to a discovery table
  */
 public record NodeFacts(
         long version,
@@ -44,7 +45,8 @@ public record NodeFacts(
         long maxStoreBytes,
         TieBreakerPlace tieBreaker,
         Platform platform,
-        WriteProgress writeProgress) {
+        WriteProgress writeProgress,
+        boolean isRegistered) {
 
     private static final int MAX_SOFTWARE = 64;
 
@@ -68,7 +70,8 @@ public record NodeFacts(
                                 maxStoreBytes,
                                 tieBreaker,
                                 platform,
-                                writeProgress)
+                                writeProgress,
+                                isRegistered)
                         .equals(former);
     }
 
@@ -90,7 +93,7 @@ public record NodeFacts(
                 .i64(maxStoreBytes)
                 .i64(tieBreaker.mark());
         platform.write(out);
-        out.u8(writeProgress.ordinal());
+        out.u8(writeProgress.ordinal()).bool(isRegistered);
     }
 
     /** Reads the facts up to the end of the message. Trailing data was added by a newer version and is ignored. */
@@ -112,7 +115,8 @@ public record NodeFacts(
                 in.remaining() > 0 ? in.i64() : Long.MAX_VALUE,
                 in.remaining() > 0 ? new TieBreakerPlace(in.i64()) : TieBreakerPlace.NONE,
                 Platform.read(in),
-                in.remaining() > 0 ? WriteProgress.of(in.u8()) : WriteProgress.NORMAL);
+                in.remaining() > 0 ? WriteProgress.of(in.u8()) : WriteProgress.NORMAL,
+                in.remaining() > 0 && in.bool());
         in.skipRest();
         return facts;
     }

@@ -92,6 +92,11 @@ public final class DiscoveryTable {
         return change(List.of()).rows();
     }
 
+    /** Returns whether the database runs inside this process, so that other hosts cannot use it. False until the table has been read. */
+    public boolean isInProcess() {
+        return location.isInProcess();
+    }
+
     /** Returns whether the connections are marked as read-only. */
     public boolean isReadOnly() throws SQLException {
         return use(connection -> connection.jdbc().isReadOnly());

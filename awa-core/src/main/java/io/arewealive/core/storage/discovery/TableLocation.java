@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /**
  * Remembers where the table was found. On a connection with another schema it seems to be lost, and a new one would split the cluster: some instances
@@ -18,6 +19,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class TableLocation {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
+    private static final Pattern IN_PROCESS_URL =
+            Pattern.compile("jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:)");
+
     private static final String TABLES_IN_POSTGRESQL =
             "SELECT oid, relnamespace::regnamespace::text FROM pg_class WHERE relname = 'awa_discovery' AND pg_table_is_visible(oid) = ? LIMIT 1000";
 
@@ -26,7 +30,16 @@ final class TableLocation {
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
+    private volatile boolean isInProcess;
+
+    boolean isInProcess() {
+        return isInProcess;
+    }
+
     void found(LimitedConnection connection) throws SQLException {
+        isInProcess = IN_PROCESS_URL
+                .matcher(String.valueOf(connection.jdbc().getMetaData().getURL()))
+                .lookingAt();
         known = connection.product() == DatabaseProduct.POSTGRESQL
                 ? schemas(connection, true).keySet().stream().findAny()
                 : Optional.ofNullable(connection.jdbc().getCatalog());

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
+import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimDatabase;
 import io.arewealive.kv.KvValue;
@@ -110,6 +112,60 @@ class DatabaseLineageTest {
         assertIntact(shared, 1, 2);
         assertEquals(1, status(1).epoch());
         assertFalse(has(1, "experiment0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void formerMemberOnACopyCannotWriteToTheOriginal(boolean hasLeftCleanly) {
+        form(1, 2);
+        if (hasLeftCleanly) {
+            cluster.stop(2);
+        } else {
+            cluster.kill(2);
+        }
+        cluster.run(LONG);
+
+        shared.copy().boot(2);
+        cluster.afterStep = (host, effects) -> assertFalse(has(1, "experiment0"));
+        for (int i = 0; i < 100; i++) {
+            cluster.write(2, cluster.newCommandId(2), new KvWrite.Set("experiment0", KvValue.of("value"), 0), SOON);
+            cluster.run(Duration.ofMillis(100));
+        }
+
+        write(1);
+        assertIntact(shared, 1);
+        assertFalse(has(1, "experiment0"));
+    }
+
+    @Test
+    void embeddedDatabaseWorksBesideTheRunningCluster() {
+        form(1, 2);
+        SimDatabase inMemory = shared.another();
+        inMemory.isInProcess = true;
+
+        restart(2, inMemory);
+        cluster.run(LONG);
+        experiment(2);
+
+        write(1);
+        assertIntact(shared, 1);
+        assertFalse(has(1, "experiment0"));
+    }
+
+    @Test
+    void movedNodeWaitsWhileItMeetsOtherKeys() {
+        form(1, 2);
+        cluster.cut(1, 2);
+        restart(2, shared.another());
+
+        for (int i = 0; i < 10; i++) {
+            cluster.post(LocalCluster.id(2), new Input.Refused("127.0.0.1", RefusalCause.KEYS.describe("not trusted")));
+            cluster.run(SOON);
+        }
+        assertTrue(problems(2).contains("probably uses another database"), cluster::describe);
+        assertFalse(status(2).quorum());
+
+        cluster.settle(LONG, 2);
     }
 
     @Test

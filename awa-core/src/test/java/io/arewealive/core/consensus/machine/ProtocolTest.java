@@ -197,7 +197,8 @@ class ProtocolTest {
                         OptionalLong.of(7),
                         Optional.of(QuorumSetting.MIXED),
                         Optional.of("east")),
-                WriteProgress.STALLED);
+                WriteProgress.STALLED,
+                true);
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

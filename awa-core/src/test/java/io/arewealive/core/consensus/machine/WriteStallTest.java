@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.machine.leases.LeaseChoice;
@@ -50,8 +51,10 @@ class WriteStallTest {
             assertTrue(status(number).quorum());
         }
 
+        cluster.syncNanos = Duration.ofMillis(5).toNanos();
         cluster.repairDisk(followers.get(0));
         cluster.run(SOON);
+        assertFalse(cluster.host(followers.get(0)).events.toString().contains("has not answered"));
         IntStream.rangeClosed(1, size).forEach(number -> assertEquals(Optional.empty(), stall(number)));
         assertEquals(
                 List.of(Severity.CRITICAL, Severity.INFO),

@@ -14,6 +14,7 @@ import java.util.function.Function;
  * @param recover whether the cluster continues without an operator after it has lost its quorum
  * @param timeout computes from the cluster-wide settings after how long a silent node counts as gone; more than twice the lease
  * @param hasReceivers tells whether this node has an alert receiver at the moment
+ * @param isInProcess tells whether the database runs inside this process, once the table has been read
  * @param lineage the lineage in the data directory at startup
  */
 public record DiscoverySetup(
@@ -21,4 +22,5 @@ public record DiscoverySetup(
         boolean recover,
         Function<Map<String, String>, Duration> timeout,
         BooleanSupplier hasReceivers,
+        BooleanSupplier isInProcess,
         Optional<Lineage> lineage) {}

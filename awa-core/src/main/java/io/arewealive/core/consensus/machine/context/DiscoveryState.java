@@ -14,6 +14,7 @@ public final class DiscoveryState {
     private Optional<String> logFailure = Optional.empty();
     private boolean wantsReading;
     private boolean isSilent;
+    private boolean hasRegistered;
     private boolean worksElsewhere;
     private boolean hasReportedExclusion;
     private boolean isReportedByCluster;
@@ -66,6 +67,15 @@ public final class DiscoveryState {
         awaitsAddresses = false;
         addresses = read;
         return isChanged;
+    }
+
+    public void registered() {
+        hasRegistered = true;
+    }
+
+    /** Returns true if this process has written its row at least once. */
+    public boolean hasRegistered() {
+        return hasRegistered;
     }
 
     public void setSilent(boolean silent) {
@@ -160,9 +170,9 @@ public final class DiscoveryState {
         return addresses;
     }
 
-    /** Returns whether the channel waits for the addresses. Without them it would create a view of its own, and merging views is slow. */
+    /** Returns whether the channel waits for the addresses. Without them it would create a view of its own, and merging views is slow. A silent node waits, too. */
     public boolean awaitsAddresses() {
-        return awaitsAddresses;
+        return awaitsAddresses || isSilent;
     }
 
     /** Returns whether this node has to monitor all others, because self-fencing needs their replies. */

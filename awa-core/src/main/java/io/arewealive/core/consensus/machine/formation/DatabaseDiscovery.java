@@ -94,7 +94,7 @@ public final class DatabaseDiscovery implements MachinePart {
         this.copies = new CopiedInstances(context, view);
         this.outside = new OutsideInstances(context, view);
         this.lineage = new DirectoryLineage(context, view, replication, setup.lineage(), random);
-        this.move = new DatabaseMove(context, view);
+        this.move = new DatabaseMove(context, view, setup.isInProcess());
         this.timeout = new DiscoveryTimeout(setup.timeout().apply(Map.of()));
         this.nextNanos = context.nanos();
         this.earliestNanos = nextNanos;
@@ -146,6 +146,11 @@ public final class DatabaseDiscovery implements MachinePart {
     public void resetForEpoch() {
         takeover.resetForEpoch();
         dropClaim(); // the log that it was based on is gone
+    }
+
+    /** Records a connection that failed because the peer has other keys, as it does if the keys are stored in another database. */
+    public void keysRefused(String peer) {
+        move.keysRefused(peer);
     }
 
     /** Records a message from a node that belongs to a cluster. */
@@ -328,6 +333,7 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private void renewed(Request request) {
         isRegistered = true;
+        context.discovery().registered();
         context.discovery().timeoutPublished(request.timeout());
         selfFencing.renewed(request.sentNanos(), view);
         if (failure.isPresent()) {
@@ -392,15 +398,12 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private Optional<Problem> fencing() {
         if (lineage.isForeign()) {
-            String cluster = context.setup().cluster();
             return fenced(
                     ProblemCode.FOREIGN_CLUSTER,
                     Severity.CRITICAL,
                     "its data directory was continued with another database, and would overwrite writes in this database",
-                    "check the database URL; to join this database's cluster, move the data directory away and restart"
-                            + " this node; only if this directory should replace the cluster's data, stop all instances"
-                            + " and delete the rows of awa_discovery whose cluster_name is " + cluster + " or "
-                            + cluster + "/log");
+                    "check the database URL; to join this database's cluster, move the data directory away and restart this node;"
+                            + " to keep this directory's data instead, see \"foreign-cluster\" in docs/troubleshooting.md");
         }
         if (entries.isForeign()) {
             return fenced(

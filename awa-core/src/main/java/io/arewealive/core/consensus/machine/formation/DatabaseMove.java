@@ -6,6 +6,7 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Holds back a node that was restarted with another database, as long as it hears instances that still use the previous database. Otherwise both
@@ -18,18 +19,21 @@ final class DatabaseMove {
 
     private final MachineContext context;
     private final DiscoveryView view;
+    private final BooleanSupplier isInProcess;
     private boolean isInProgress;
     private long waitUntilNanos;
-    private Optional<NodeId> otherInstance = Optional.empty();
+    private Optional<String> reason = Optional.empty();
 
-    DatabaseMove(MachineContext context, DiscoveryView view) {
+    /** @param isInProcess tells whether the database runs inside this process. Other instances cannot move to such a database */
+    DatabaseMove(MachineContext context, DiscoveryView view, BooleanSupplier isInProcess) {
         this.context = context;
         this.view = view;
+        this.isInProcess = isInProcess;
     }
 
     /** Records that the data directory was last used with another table. */
     void begin() {
-        isInProgress = context.raft().membership().usesDatabase();
+        isInProgress = context.raft().membership().usesDatabase() && !isInProcess.getAsBoolean();
         boolean hasOtherVoters =
                 context.raft().membership().allVoters().anyMatch(voter -> !voter.equals(context.self()));
         waitUntilNanos = context.nanos() + (hasOtherVoters ? SILENCE_NANOS : 0);
@@ -37,9 +41,23 @@ final class DatabaseMove {
 
     /** Records a message from a member of this cluster that uses another table. */
     void heardElsewhere(NodeId node) {
+        waitFor(
+                SILENCE_NANOS,
+                "instance " + context.nameOf(node)
+                        + " of this cluster is running, but is not registered in this database");
+    }
+
+    /** Records a failed handshake. These are rarer than messages, so the wait is longer. */
+    void keysRefused(String peer) {
+        waitFor(
+                view.timeout().toNanos(),
+                "the instance at " + peer + " has other keys, so it probably uses another database");
+    }
+
+    private void waitFor(long nanos, String why) {
         if (isInProgress) {
-            otherInstance = Optional.of(node);
-            waitUntilNanos = context.nanos() + SILENCE_NANOS;
+            reason = Optional.of(why);
+            waitUntilNanos = context.nanos() + nanos;
             view.clusterActive(context.nanos());
         }
     }
@@ -61,13 +79,12 @@ final class DatabaseMove {
     }
 
     Optional<FormationRules.Obstacle> obstacle() {
-        if (!mustWait() || otherInstance.isEmpty()) {
+        if (!mustWait()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new FormationRules.Obstacle(
-                        "instance " + context.nameOf(otherInstance.get())
-                                + " of this cluster is running, but is not registered in this database",
+        return reason.map(
+                why -> new FormationRules.Obstacle(
+                        why,
                         "configure the same database on all instances; to run this instance separately, give it its own awa.cluster"));
     }
 }

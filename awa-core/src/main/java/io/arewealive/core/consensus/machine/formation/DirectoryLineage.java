@@ -63,7 +63,7 @@ final class DirectoryLineage {
 
     /** Handles a request that allows no check. An unchecked node now contacts its peers, because they may need it to work without the database. */
     void skipCheck() {
-        context.discovery().setSilent(isForeign());
+        updateSilence();
     }
 
     /**
@@ -83,6 +83,13 @@ final class DirectoryLineage {
         }
     }
 
+    private void updateSilence() {
+        if (context.discovery().isSilent() != isForeign()) {
+            context.discovery().setSilent(isForeign());
+            context.changes().tableChanged(); // passes the addresses of the peers to the channel
+        }
+    }
+
     private void store(Lineage next) {
         if (!own.equals(Optional.of(next))) {
             own = Optional.of(next);
@@ -93,7 +100,7 @@ final class DirectoryLineage {
     private void check(Runnable onMove) {
         boolean wasAccepted = state == State.ACCEPTED;
         state = DirectoryFit.of(ownLog(), own, view) == DirectoryFit.FOREIGN ? State.FOREIGN : State.ACCEPTED;
-        context.discovery().setSilent(isForeign());
+        updateSilence();
         if (wasAccepted || isForeign() || !hasData()) {
             return;
         }

@@ -1,24 +1,28 @@
 package io.arewealive.core.consensus.machine.formation;
 
+import io.arewealive.command.CommandId;
 import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftMessage;
+import io.arewealive.core.consensus.state.Envelope;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
+import io.arewealive.core.consensus.step.Message.SubmitResult;
 import io.arewealive.node.NodeId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recognizes members that were restarted with another database, so that they cannot take over this cluster.
+ * Recognizes members that were restarted with another database, so that they can neither take over this cluster nor work in it.
  *
- * <p>A process registers in its table before it campaigns or begins an epoch. If it does either, and this table still shows the row of an earlier
- * process, it uses another table. A restarted member that only follows is accepted, because it may be unable to reach the database, but this node
- * takes no log entries from it. Called from the node's loop only.
+ * <p>A process reports when it has registered in its table, and it registers before it campaigns or begins an epoch. If this table still lacks the row
+ * of that process afterwards, the process uses another table. A restarted member that has not registered anywhere is accepted, because it may be unable
+ * to reach the database, but this node takes no log entries from it. Called from the node's loop only.
  */
 final class RestartedInstances {
 
@@ -38,7 +42,7 @@ final class RestartedInstances {
     /** The unregistered processes that this node has heard. */
     private final Set<Process> heard = BoundedMap.set(MAX_SENDERS);
 
-    /** When each unregistered process first tried to lead. */
+    /** When each unregistered process first tried to lead, or reported that it has registered. */
     private final Map<Process, Long> claimNanos = new BoundedMap<>(MAX_SENDERS);
 
     private long readNanos;
@@ -81,19 +85,39 @@ final class RestartedInstances {
             context.discovery().readSoon(); // so that its row is known before the next election
         }
         Long claimed = claimNanos.get(sender);
-        if ((isStrict && view.isCurrent()) || (claimed != null && readNanos - claimed > 0)) {
+        if (claimed != null && readNanos - claimed > 0) {
             return true;
         }
         if (!view.isCurrent()) {
             return false; // old voters must yield to a new epoch even if they cannot reach the database
         }
-        if (!triesToLead(in.message())) {
-            return servesLog(in.message().withoutEpoch());
-        }
-        if (claimNanos.putIfAbsent(sender, context.nanos()) == null) {
+        Message message = in.message().withoutEpoch();
+        boolean triesToLead = triesToLead(in.message());
+        if (claimed == null && (triesToLead || reportsRegistration(message))) {
+            claimNanos.put(sender, context.nanos());
             context.discovery().readSoon();
         }
-        return true;
+        if (message instanceof Message.Submit submit
+                && (claimed != null || view.rowOf(in.from()).isEmpty())) {
+            requestRetry(in.from(), submit);
+            return true;
+        }
+        return isStrict || triesToLead || servesLog(message);
+    }
+
+    /** A sender that uses this table is confirmed by the next read, so it should not wait for a timeout. */
+    private void requestRetry(NodeId sender, Message.Submit submit) {
+        try {
+            CommandId id = Envelope.decode(submit.command()).id();
+            context.send(sender, new Message.SubmitReply(id, new SubmitResult.NotAppended()));
+        } catch (WireException e) {
+            // The command is reported when the sender repeats it after its registration.
+        }
+    }
+
+    private static boolean reportsRegistration(Message message) {
+        return (message instanceof Message.Heartbeat beat && beat.facts().isRegistered())
+                || (message instanceof Message.PingReply reply && reply.facts().isRegistered());
     }
 
     private static boolean servesLog(Message message) {

@@ -259,6 +259,7 @@ public final class StatusPolling implements MachinePart {
                 context.setup().storeRoom(),
                 context.member().tieBreaker(),
                 context.setup().platform(),
-                context.member().writeProgress());
+                context.member().writeProgress(),
+                context.discovery().hasRegistered());
     }
 }

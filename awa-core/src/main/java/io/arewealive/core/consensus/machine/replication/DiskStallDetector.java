@@ -45,6 +45,7 @@ final class DiskStallDetector {
 
     /** The log writer has reported the state of the disk itself. */
     void reported() {
+        sinceNanos = context.clock().activeNanos(); // a wait for free space is no hang
         hanging = false;
     }
 

@@ -48,7 +48,7 @@ public class JmhWireFormatBenchmark {
             1_700_000_000_000L,
             37L << 20,
             TieBreakerPlace.NONE,
-            Platform.CURRENT, WriteProgress.NORMAL));
+            Platform.CURRENT, WriteProgress.NORMAL, true));
     private final Bytes encoded = MessageCodec.encode(heartbeat);
 
     /** Encodes a heartbeat. */
