@@ -93,7 +93,7 @@ public record NodeFacts(
                 .i64(maxStoreBytes)
                 .i64(tieBreaker.mark());
         platform.write(out);
-        out.u8(writeProgress.ordinal()).bool(isRegistered);
+        out.u8(writeProgress.code()).bool(isRegistered);
     }
 
     /** Reads the facts up to the end of the message. Trailing data was added by a newer version and is ignored. */

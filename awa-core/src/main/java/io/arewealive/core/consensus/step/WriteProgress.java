@@ -1,6 +1,6 @@
 package io.arewealive.core.consensus.step;
 
-/** Whether the cluster completes its pending writes. The ordinals are sent to other nodes. */
+/** Whether the cluster completes its pending writes. */
 public enum WriteProgress {
     NORMAL,
     /** No write has completed for so long that leases may have run out. */
@@ -8,8 +8,20 @@ public enum WriteProgress {
     /** No write has completed for longer than a working disk or database needs. */
     STALLED;
 
+    int code() {
+        return switch (this) {
+            case NORMAL -> 0;
+            case DELAYED -> 1;
+            case STALLED -> 2;
+        };
+    }
+
     /** Treats a code of a newer version as normal. */
     static WriteProgress of(int code) {
-        return code < values().length ? values()[code] : NORMAL;
+        return switch (code) {
+            case 1 -> DELAYED;
+            case 2 -> STALLED;
+            default -> NORMAL;
+        };
     }
 }
