@@ -220,7 +220,8 @@ public final class SimDatabase extends SimStorage {
                     .collect(Collectors.toMap(Map.Entry::getKey, block -> LogCodec.blockOf(block.getValue()))));
         }
         if (request instanceof LogRequest.Discard discard) {
-            blocks.keySet().removeIf(key -> key.number() < discard.firstNeeded());
+            long limit = LogCodec.discardLimit(List.copyOf(rows.values()), discard.firstNeeded());
+            blocks.keySet().removeIf(key -> key.number() < limit);
             head().filter(any -> isChecked && restores == 0).ifPresent(this::stored);
             return new LogAnswer.Done(true);
         }

@@ -94,6 +94,16 @@ public final class LogCodec {
                         .equals(head.owner().map(InstanceEntry::keyOf).stream().toList());
     }
 
+    /**
+     * Returns the number below which blocks may be deleted. It is lower than requested if the stored head still needs older blocks, because a restore
+     * or a failover has undone the write that replaced them.
+     */
+    public static long discardLimit(List<DiscoveryRow> rows, long requested) {
+        return DiscoveryRow.find(rows, HEAD)
+                .map(row -> Math.min(requested, headOf(row).log().snapshot().firstNeeded()))
+                .orElse(requested);
+    }
+
     public static String textOf(LogBlock block, boolean compresses) {
         var out = new WireWriter();
         if (block instanceof LogBlock.SnapshotPart part) {

@@ -168,7 +168,8 @@ public final class DiscoveryTable {
         }
         if (request instanceof LogRequest.Discard discard) {
             uniqueness.requireKey(connection, List.of());
-            return new LogAnswer.Done(blocks.discard(discard.firstNeeded()));
+            long limit = LogCodec.discardLimit(select(connection), discard.firstNeeded());
+            return new LogAnswer.Done(blocks.discard(limit));
         }
         LogWrite write = ((LogRequest.Write) request).write();
         if (write.isCheck()) {

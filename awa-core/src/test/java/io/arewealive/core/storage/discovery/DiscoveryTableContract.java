@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.core.consensus.raft.StoredLog;
 import io.arewealive.core.storage.database.DatabaseProduct;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.SchemaName;
@@ -269,6 +270,16 @@ abstract class DiscoveryTableContract {
         assertEquals(List.of(LogCodec.rowOf(head)), table.list());
         assertEquals(new LogAnswer.Blocks(Map.of(first, large)), table.execute(new LogRequest.Read(first)));
 
+        assertEquals(new LogAnswer.Done(true), table.execute(new LogRequest.Discard(10)));
+        assertEquals(
+                new LogAnswer.Blocks(Map.of(first, large)),
+                table.execute(new LogRequest.Read(first)),
+                "the stored head may still need the block");
+
+        var snapshot = new StoredLog.Snapshot(1, 0, LogBlock.Key.NONE, 10);
+        var log = new StoredLog(Epoch.FIRST, snapshot, head.log().tail(), Optional.empty(), 0, 0, false);
+        var next = new LogHead(99, head.clusterId(), Epoch.FIRST, 1, Optional.empty(), 10, log);
+        table.execute(new LogRequest.Write(new LogWrite(head.revision(), next, Map.of())));
         assertEquals(new LogAnswer.Done(false), table.execute(new LogRequest.Discard(10)));
         assertEquals(new LogAnswer.Blocks(Map.of()), table.execute(new LogRequest.Read(first)));
         assertEquals(new LogAnswer.Done(true), table.execute(new LogRequest.Discard(10)));
