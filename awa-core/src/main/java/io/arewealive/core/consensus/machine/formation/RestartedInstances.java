@@ -28,22 +28,23 @@ final class RestartedInstances {
 
     private static final int MAX_SENDERS = 4_096;
 
-    private record Process(NodeId node, long incarnation) {}
+    /** One process of a node. */
+    private record Start(NodeId node, long incarnation) {}
 
     private final MachineContext context;
     private final DiscoveryView view;
 
     /** The processes whose rows this node has seen. They stay accepted if a restore reverts those rows. */
-    private final Set<Process> registered = BoundedMap.set(MAX_SENDERS);
+    private final Set<Start> registered = BoundedMap.set(MAX_SENDERS);
 
     /** The nodes that can be checked, because their latest row has an incarnation. The rows of earlier versions have none. */
     private final Set<NodeId> checkable = BoundedMap.set(MAX_SENDERS);
 
     /** The unregistered processes that this node has heard. */
-    private final Set<Process> heard = BoundedMap.set(MAX_SENDERS);
+    private final Set<Start> heard = BoundedMap.set(MAX_SENDERS);
 
     /** When each unregistered process first tried to lead, or reported that it has registered. */
-    private final Map<Process, Long> claimNanos = new BoundedMap<>(MAX_SENDERS);
+    private final Map<Start, Long> claimNanos = new BoundedMap<>(MAX_SENDERS);
 
     private long readNanos;
 
@@ -61,7 +62,7 @@ final class RestartedInstances {
                 checkable.remove(entry.node());
             } else {
                 checkable.add(entry.node());
-                registered.add(new Process(entry.node(), entry.incarnation()));
+                registered.add(new Start(entry.node(), entry.incarnation()));
             }
         });
     }
@@ -72,7 +73,7 @@ final class RestartedInstances {
      * @param isStrict whether even a member that only follows must be registered
      */
     boolean rejects(Input.Received in, boolean isStrict) {
-        var sender = new Process(in.from(), in.incarnation());
+        var sender = new Start(in.from(), in.incarnation());
         if (registered.contains(sender) || !checkable.contains(in.from())) {
             return false;
         }
