@@ -430,7 +430,9 @@ class AlertLifeTest {
         cluster.problems.add(Mutes.asInformation(warning(cause, "it")));
         cluster.await(6, 7, inbox::hasMessages);
         assertEquals(
-                "on n1: no quorum; it fails", inbox.last().report().problem().message());
+                "on n1: no quorum; " + (cause == ProblemCode.LOG_NOT_WRITABLE ? "no quorum without it: " : "")
+                        + "it fails",
+                inbox.last().report().problem().message());
     }
 
     @Test
