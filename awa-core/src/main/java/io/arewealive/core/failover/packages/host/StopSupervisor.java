@@ -354,7 +354,7 @@ public final class StopSupervisor implements AutoCloseable {
                 if (line.equals("expired")) {
                     hasExpired = true;
                     LOG.warn(
-                            "node={} stops its packages, because a lease was not renewed in time; see awa status for the cause",
+                            "node={} stops its packages, because a lease was not renewed in time; the status names the cause if it persists",
                             node);
                 }
                 String[] words = line.split(" ", -1);

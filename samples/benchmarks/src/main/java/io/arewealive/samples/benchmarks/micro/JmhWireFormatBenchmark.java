@@ -1,6 +1,5 @@
 package io.arewealive.samples.benchmarks.micro;
 
-import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Message;
@@ -8,6 +7,7 @@ import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
+import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.status.Role;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +48,9 @@ public class JmhWireFormatBenchmark {
             1_700_000_000_000L,
             37L << 20,
             TieBreakerPlace.NONE,
-            Platform.CURRENT, WriteProgress.NORMAL, true));
+            Platform.CURRENT,
+            WriteProgress.NORMAL,
+            true));
     private final Bytes encoded = MessageCodec.encode(heartbeat);
 
     /** Encodes a heartbeat. */
