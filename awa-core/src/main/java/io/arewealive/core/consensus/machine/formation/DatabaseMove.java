@@ -57,7 +57,7 @@ final class DatabaseMove {
     private void waitFor(long nanos, String why) {
         if (isInProgress) {
             reason = Optional.of(why);
-            waitUntilNanos = context.nanos() + nanos;
+            waitUntilNanos = context.nanos() + Math.max(nanos, waitUntilNanos - context.nanos());
             view.clusterActive(context.nanos());
         }
     }
