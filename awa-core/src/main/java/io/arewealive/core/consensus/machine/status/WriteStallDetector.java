@@ -149,7 +149,7 @@ public final class WriteStallDetector {
                 "cluster",
                 (isStalled
                                 ? "writes are stalled: none has completed for at least " + STALL.toSeconds()
-                                        + " s, so exclusive work has stopped"
+                                        + " s, so leases cannot be renewed and exclusive work stops"
                                 : "writes are delayed, so the state of exclusive work is unknown")
                         + causes.stream().map(cause -> "; " + cause).collect(Collectors.joining()),
                 remedies.isEmpty()
