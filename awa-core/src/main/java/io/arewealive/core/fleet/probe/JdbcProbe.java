@@ -39,6 +39,9 @@ final class JdbcProbe implements ObservingProbe {
 
     private static final String SQL_SERVER_PORT = "1433";
 
+    /** Below the connect timeout of the operating system, which Java reports with the same exception as a refusal. */
+    private static final int MAX_CONNECT_MILLIS = 10_000;
+
     /** A restart would abort whatever holds the lock, such as a schema migration. */
     private static final Observation SLOW_QUERY = Observation.of(
             StateCode.STATEMENT_FAILED,
@@ -188,7 +191,7 @@ final class JdbcProbe implements ObservingProbe {
 
     private static boolean refuses(InetSocketAddress address, Duration timeout) {
         try (var socket = new Socket()) {
-            socket.connect(address, Math.toIntExact(timeout.toMillis()));
+            socket.connect(address, (int) Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
             return false;
         } catch (IOException e) {
             return e instanceof ConnectException;
