@@ -1,6 +1,7 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Printing;
@@ -40,6 +41,7 @@ final class DemoCommand implements Callable<Integer> {
     private static final int SERVER_COUNT = 3;
     private static final long FOLLOW_MILLIS = 200;
     private static final String DEMO_TASK = "--demo-task";
+    private static final String KILL = OperatingSystem.isWindows() ? "taskkill /f /pid " : "kill -9 ";
 
     private final Shell shell;
 
@@ -109,7 +111,7 @@ final class DemoCommand implements Callable<Integer> {
     private void killAndRestart(DemoCluster cluster) throws InterruptedException {
         String viewer = cluster.names().get(0);
         String victim = announceTask(cluster).node();
-        shell.say("kill -9 " + cluster.pid(victim) + ", the process of " + victim + " ...");
+        shell.say(KILL + cluster.pid(victim) + ", the process of " + victim + " ...");
         long killed = System.nanoTime();
         cluster.kill(victim);
         Report next =
@@ -134,7 +136,7 @@ final class DemoCommand implements Callable<Integer> {
         String holder = announceTask(cluster).node();
         shell.say("Try in another terminal:");
         shell.say("  awa status --watch --data " + cluster.data(first));
-        shell.say("  kill -9 " + cluster.pid(holder) + "      (the process of " + holder + ")");
+        shell.say("  " + KILL + cluster.pid(holder) + "      (the process of " + holder + ")");
         shell.say("  jconsole " + cluster.pid(first) + "     (MBeans, io.arewealive, Health)");
         shell.say("  " + cluster.snmpwalk());
         shell.say("Ctrl-C stops the demo and removes all its files.");

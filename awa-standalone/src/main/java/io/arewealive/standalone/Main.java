@@ -2,6 +2,7 @@ package io.arewealive.standalone;
 
 import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.settings.sources.Sources;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.show.FailureText;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;
@@ -282,11 +283,17 @@ public final class Main implements Callable<Integer> {
 
     /**
      * Returns the encoding of the terminal, or UTF-8 instead of ASCII, which applies if no locale is set (cron, ssh) and cannot represent
-     * all of the output.
+     * all of the output. On Windows, a console has its own code page, and redirected output is UTF-8.
      */
     private static Charset charset() {
-        String name = System.getProperty("native.encoding", "UTF-8");
+        String name = OperatingSystem.isWindows() ? consoleEncoding() : System.getProperty("native.encoding", "UTF-8");
         Charset charset = Charset.isSupported(name) ? Charset.forName(name) : StandardCharsets.UTF_8;
         return charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
+    }
+
+    /** Java 17 sets the older property only for a console. Later versions always set the newer one, to the native encoding without a console. */
+    private static String consoleEncoding() {
+        String name = System.getProperty("sun.stdout.encoding", System.getProperty("stdout.encoding", "UTF-8"));
+        return name.equals(System.getProperty("native.encoding")) ? "UTF-8" : name;
     }
 }

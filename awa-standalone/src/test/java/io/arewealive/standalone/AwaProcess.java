@@ -2,6 +2,7 @@ package io.arewealive.standalone;
 
 import static org.awaitility.Awaitility.await;
 
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.standalone.e2e.Launcher;
 import io.arewealive.testkit.Processes;
 import java.io.IOException;
@@ -84,6 +85,10 @@ public final class AwaProcess implements AutoCloseable {
     }
 
     public void kill() throws InterruptedException {
+        if (OperatingSystem.isWindows()) { // the JVM is a child of the batch file's process, which exits after it
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS);
+        }
         process.destroyForcibly().waitFor();
     }
 

@@ -63,6 +63,6 @@ public final class CommandFixture {
                 new Output(err, StandardCharsets.UTF_8),
                 terminal,
                 servers,
-                () -> new Sources(Map.of(), environment, home, home.resolve("etc"), "build-7"));
+                () -> new Sources(Map.of(), environment, home, home.resolve("etc"), () -> "build-7"));
     }
 }

@@ -3,10 +3,10 @@ package io.arewealive.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.testkit.Readability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class ConfigWarningsTest {
         Path file = Files.write(
                 home.resolve("test.properties"),
                 Stream.of(lines).map(line -> prefix + line).toList());
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        Readability.hide(file);
         return new CommandFixture(home).run("config", "check", "--config", file.toString());
     }
 

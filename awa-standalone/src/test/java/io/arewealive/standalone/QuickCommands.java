@@ -87,7 +87,7 @@ public final class QuickCommands {
                 new Output(err, StandardCharsets.UTF_8),
                 terminal,
                 new JmxServers(Caller.name(System.getProperty("user.name", ""), System.getenv())),
-                () -> new Sources(Map.of(), Map.of(), directory, Path.of("/etc/awa"), "localhost"));
+                () -> new Sources(Map.of(), Map.of(), directory, Path.of("/etc/awa"), () -> "localhost"));
         int code = Main.commands(shell, arguments).execute(arguments);
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

@@ -8,6 +8,7 @@ import io.arewealive.core.security.PortableKeys;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.types.KeystoreSettings;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.internal.BusyFiles;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
             Path file = dataDirectory.isPresent()
                     ? dataDirectory.get().resolve("cluster-keys.p12")
                     : Files.createTempFile("awa-keys-", ".p12");
-            closeSequence.add(() -> Files.deleteIfExists(file));
+            closeSequence.add(() -> BusyFiles.deleteIfExists(file));
             PortableKeys keys = table.findOrInsert(DiscoveryRow.KEYS, () -> newKeys(file.resolveSibling(".")))
                     .decode(values -> new PortableKeys(values.next(), values.next()));
             keys.writeTo(file);

@@ -6,6 +6,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.guard.ProgramEnvironment;
 import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.process.guard.ShellFinder;
+import io.arewealive.internal.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -111,12 +112,15 @@ public final class ProgramRunner implements AutoCloseable {
     /**
      * Runs a program and waits for its end.
      *
-     * @throws IOException if no process can be created
+     * @throws IOException if no process can be created, and always on Windows
      * @throws IllegalArgumentException if a variable of the call is not valid in an environment
      * @throws InterruptedException if the calling thread is interrupted; the program has then been killed
      * @throws RejectedExecutionException if 64 programs are already running, or this runner is closed
      */
     public ExecutionResult run(ProgramCall job) throws IOException, InterruptedException {
+        if (OperatingSystem.isWindows()) {
+            throw new IOException(OperatingSystem.needsLinux("hooks, probes, checks and actions that run programs"));
+        }
         Semaphore mine = job.isOfPackage() ? packagePermits : permits;
         if (closed || !mine.tryAcquire()) {
             throw new RejectedExecutionException(

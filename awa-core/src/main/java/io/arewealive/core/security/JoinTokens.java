@@ -2,13 +2,14 @@ package io.arewealive.core.security;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.security.InitException.Reason;
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -56,11 +57,10 @@ public final class JoinTokens {
         }
         JoinToken token = JoinToken.random(keys.presentedCertificate());
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            FileModes.createPrivateDirectories(directory);
             for (Stored each : stored()) {
                 if (!isValid(each)) {
-                    Files.deleteIfExists(each.file());
+                    BusyFiles.deleteIfExists(each.file());
                 }
             }
             if (stored().size() >= MAX_TOKENS) {
@@ -80,7 +80,7 @@ public final class JoinTokens {
         try {
             int valid = 0;
             for (Stored each : stored()) {
-                valid += Files.deleteIfExists(each.file()) && isValid(each) ? 1 : 0;
+                valid += BusyFiles.deleteIfExists(each.file()) && isValid(each) ? 1 : 0;
             }
             return valid;
         } catch (IOException e) {

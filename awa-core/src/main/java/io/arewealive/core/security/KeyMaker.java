@@ -1,8 +1,11 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.security.InitException.Reason;
 import io.arewealive.core.security.KeyFile.Entry;
+import io.arewealive.internal.BusyFiles;
+import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +58,7 @@ final class KeyMaker {
     /** Creates a file with one new key for the cluster, which can sign the certificates of its servers. */
     KeyFile make(Path directory, String cluster, String password) {
         try {
-            Path work = Files.createTempDirectory(directory, ".keys-");
+            Path work = FileModes.createPrivateTempDirectory(directory, ".keys-");
             return make(
                     work,
                     password,
@@ -83,7 +86,7 @@ final class KeyMaker {
      */
     KeyFile sign(KeyFile keys, Entry signer, Collection<String> names) {
         try {
-            Path work = Files.createTempDirectory("awa-keys-");
+            Path work = FileModes.createPrivateTempDirectory("awa-keys-");
             PrivateFile.write(work.resolve(FILE), keys.bytes(), PrivateFile.OWNER);
             return make(
                     work,
@@ -113,13 +116,13 @@ final class KeyMaker {
             run(file, password, what);
             return KeyFile.read(file, password);
         } finally {
-            Files.deleteIfExists(file);
-            Files.deleteIfExists(work);
+            BusyFiles.deleteIfExists(file);
+            BusyFiles.deleteIfExists(work);
         }
     }
 
     private void run(Path file, String password, List<String> what) throws IOException {
-        Path tool = javaHome.resolve("bin").resolve(toolName(System.getProperty("os.name", "")));
+        Path tool = javaHome.resolve("bin").resolve(OperatingSystem.isWindows() ? "keytool.exe" : "keytool");
         if (!Files.isExecutable(tool)) {
             throw new InitException(
                     Reason.INCOMPLETE, "this Java installation has no " + tool + ", which creates the keys; " + remedy);
@@ -140,10 +143,6 @@ final class KeyMaker {
             throw new InitException(
                     Reason.REFUSED, tool + " failed: " + new String(said, StandardCharsets.UTF_8).strip());
         }
-    }
-
-    static String toolName(String system) {
-        return system.startsWith("Windows") ? "keytool.exe" : "keytool";
     }
 
     private static Process process(Path tool, Path file, String password, List<String> what) throws IOException {

@@ -1,5 +1,6 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.base.files.PrivateFile;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.security.InitException.Reason;
@@ -73,8 +74,7 @@ final class NodePart {
                     .filter(line ->
                             !settings.containsKey(key(line)) && !key(line).equals("awa.first"))
                     .collect(Collectors.joining("\n", "", "\n"));
-            PrivateFile.write(
-                    file, kept + String.join("\n", lines(settings)) + "\n", Files.getPosixFilePermissions(file));
+            PrivateFile.write(file, kept + String.join("\n", lines(settings)) + "\n", FileModes.of(file));
         } catch (IOException e) {
             throw new InitException(
                     Reason.NOT_WRITABLE, file + " cannot be changed (" + e + "); set " + join + " in it", e);

@@ -6,6 +6,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Determines the host name of this machine without a name server, because one that does not respond would delay every start and every
@@ -28,6 +31,13 @@ public final class OwnName {
         } catch (IOException e) {
             return ofJava();
         }
+    }
+
+    /** Returns a supplier that determines the host name at its first call. */
+    public static Supplier<String> lazily() {
+        var name = new AtomicReference<Optional<String>>(Optional.empty());
+        return () -> name.updateAndGet(known -> known.or(() -> Optional.of(ofThisMachine())))
+                .orElseThrow();
     }
 
     /** Returns the default node name for a host name: the first label, with invalid characters replaced. */

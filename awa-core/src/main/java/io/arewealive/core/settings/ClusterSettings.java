@@ -119,7 +119,7 @@ public final class ClusterSettings {
             throws ConfigException {
         return new ConfigAssembly(
                         new SettingValues(texts, problems),
-                        new Surroundings(true, "", Path.of("").toAbsolutePath(), true, setting -> true))
+                        new Surroundings(true, () -> "", Path.of("").toAbsolutePath(), true, setting -> true))
                 .assemble();
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Creates the configuration from the values of the settings, and computes the defaults that depend on other settings. */
 final class ConfigAssembly {
@@ -48,12 +49,12 @@ final class ConfigAssembly {
      */
     record Surroundings(
             boolean standalone,
-            String hostName,
+            Supplier<String> hostName,
             Path workingDirectory,
             boolean dataSource,
             Predicate<String> hasDataSource) {
 
-        Surroundings withHostName(String newHostName) {
+        Surroundings withHostName(Supplier<String> newHostName) {
             return new Surroundings(standalone, newHostName, workingDirectory, dataSource, hasDataSource);
         }
     }
@@ -130,8 +131,11 @@ final class ConfigAssembly {
         Lifetime lifetime = surroundings.standalone() ? Lifetime.PERMANENT : Lifetime.EPHEMERAL;
         return new Identity(
                 values.get(Keys.CLUSTER),
-                values.get(Keys.NAME, Origins.DEFAULT, OwnName.nodeOn(surroundings.hostName())),
-                values.get(Keys.HOST, Origins.DEFAULT, Loopback.isWildcard(bind) ? hostOfMachine() : bind),
+                values.get(Keys.NAME, Origins.DEFAULT, nodeName()),
+                values.get(
+                        Keys.HOST,
+                        Origins.DEFAULT,
+                        values.find(Keys.HOST).orElseGet(() -> Loopback.isWildcard(bind) ? hostOfMachine() : bind)),
                 values.find(Keys.PORT)
                         .filter(port -> port != 0)
                         .map(OptionalInt::of)
@@ -159,9 +163,10 @@ final class ConfigAssembly {
     /** Returns the data directory of this node; empty if nothing is stored on disk. */
     Optional<Path> directory() {
         String cluster = values.find(Keys.CLUSTER).or(Keys.CLUSTER::defaultText).orElseThrow();
-        String name = values.find(Keys.NAME).orElseGet(() -> OwnName.nodeOn(surroundings.hostName()));
-        Path standard =
-                surroundings.standalone() ? Path.of("data") : embeddedDefault(DefaultDirectory.relative(cluster, name));
+        Path standard = values.find(Keys.DATA)
+                .orElseGet(() -> surroundings.standalone()
+                        ? Path.of("data")
+                        : embeddedDefault(DefaultDirectory.relative(cluster, nodeName())));
         Path said = values.get(Keys.DATA, Origins.DEFAULT, standard);
         return said.toString().equals(Keys.DATA_IN_MEMORY)
                 ? Optional.empty()
@@ -196,8 +201,13 @@ final class ConfigAssembly {
                 values.get(Keys.CONFIRM, origin, standard.confirm()));
     }
 
+    private String nodeName() {
+        return values.find(Keys.NAME)
+                .orElseGet(() -> OwnName.nodeOn(surroundings.hostName().get()));
+    }
+
     private String hostOfMachine() {
-        String host = surroundings.hostName();
+        String host = surroundings.hostName().get();
         return host.isEmpty() ? "localhost" : host;
     }
 }

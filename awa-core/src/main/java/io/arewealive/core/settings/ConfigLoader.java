@@ -38,7 +38,9 @@ public final class ConfigLoader {
         PreviousStart previousStart = PreviousStart.in(new ConfigAssembly(values, surroundings).directory());
         previousStart.fill(values);
         AwaConfig config = new ConfigAssembly(
-                        values, surroundings.withHostName(previousStart.hostName(sources.hostName())))
+                        values,
+                        surroundings.withHostName(
+                                () -> previousStart.hostName(sources.hostName().get())))
                 .assemble();
         if (!values.get(Keys.ALLOW_READABLE)) {
             filesWithSecrets(merge, values, sources).check(problems);

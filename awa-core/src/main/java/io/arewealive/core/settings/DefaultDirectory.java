@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.internal.BusyFiles;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public record DefaultDirectory(Path path) {
     /** Moves the closed directory of this node out of the way, and returns its new place. */
     public Path setAside(NodeId node) throws IOException {
         Path former = Files.createDirectories(root().resolve(".former"));
-        return Files.move(path, former.resolve(node.toString()), StandardCopyOption.ATOMIC_MOVE);
+        return BusyFiles.move(path, former.resolve(node.toString()), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path root() {

@@ -1,12 +1,15 @@
 package io.arewealive.core.settings;
 
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.base.files.WindowsAcl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +27,13 @@ public final class FileOwnerCheck {
      */
     public static Optional<String> refusal(Path file, LinkOption... links) {
         try {
+            if (WindowsAcl.appliesTo(file)) {
+                List<String> writers = WindowsAcl.othersWith(AclEntryPermission.WRITE_DATA, file);
+                return writers.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(file + " can be written by " + String.join(", ", writers) + "; run "
+                                + WindowsAcl.restrictCommand(file));
+            }
             PosixFileAttributes about = Files.readAttributes(file, PosixFileAttributes.class, links);
             String owner = about.owner().getName();
             String user = Ownership.processUser();

@@ -257,7 +257,7 @@ class FirstStartIT {
         all.put("awa.node.lifetime", "permanent");
         all.put("awa.data", home.resolve(name).toString());
         var plan = new Plan(all);
-        var sources = new Sources(Map.of(), Map.of(), home, home.resolve("none"), "localhost");
+        var sources = new Sources(Map.of(), Map.of(), home, home.resolve("none"), () -> "localhost");
         nodes.put(name, new NodeAssembly(plan, ConfigLoader.load(plan, sources)).start());
     }
 

@@ -102,7 +102,7 @@ final class TestCluster implements AutoCloseable {
             all.put("awa.join", "127.0.0.1:" + joinPort);
         }
         var plan = new TestPlan(all, clock);
-        var sources = new Sources(Map.of(), Map.of(), directory, directory.resolve("none"), "localhost");
+        var sources = new Sources(Map.of(), Map.of(), directory, directory.resolve("none"), () -> "localhost");
         Awa awa = new NodeAssembly(
                         plan, ConfigLoader.load(plan, sources), options -> options.over(transport), cuts::add, disks)
                 .start();

@@ -1,22 +1,13 @@
 package io.arewealive.core.security;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyMakerIT {
-    @ParameterizedTest
-    @CsvSource({"Windows 11, keytool.exe", "Mac OS X, keytool", "Linux, keytool"})
-    void knowsNameOfTool(String system, String name) {
-        assertEquals(name, KeyMaker.toolName(system));
-    }
-
     @Test
     void reportsOutputOfFailedTool(@TempDir Path directory) {
         var failure =

@@ -5,15 +5,16 @@ import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
 import io.arewealive.core.settings.sources.Sources;
+import io.arewealive.testkit.Readability;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A simulated machine in a temporary directory. Tests set its options, system properties, environment variables and files one by one. */
 public final class ConfigFixture {
@@ -25,7 +26,7 @@ public final class ConfigFixture {
     private final Map<String, String> environment = new HashMap<>();
     private final Map<Class<?>, Object> resources = new HashMap<>();
     private boolean standalone = true;
-    private String machine = "build-7.example.com";
+    private Supplier<String> machine = () -> "build-7.example.com";
 
     public ConfigFixture(Path directory) {
         try {
@@ -75,6 +76,10 @@ public final class ConfigFixture {
     }
 
     ConfigFixture machine(String name) {
+        return machine(() -> name);
+    }
+
+    ConfigFixture machine(Supplier<String> name) {
         machine = name;
         return this;
     }
@@ -131,7 +136,7 @@ public final class ConfigFixture {
         try {
             Files.createDirectories(path.getParent());
             Files.writeString(path, String.join("\n", lines) + "\n");
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+            Readability.hide(path);
             return this;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.core.settings.sources.SecretFiles;
+import io.arewealive.testkit.Readability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +16,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("H19")
-@EnabledOnOs(OS.LINUX)
 class SecretsTest {
 
     private static final String SECRET = "hunter2-hunter2-hunter2";
@@ -57,6 +57,7 @@ class SecretsTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void rejectsReadableFileWithSecretAndShowsRemedy() throws IOException {
         fixture.file("awa.properties", PASSWORD + "=" + SECRET);
         Path file = fixture.home().resolve("awa.properties");
@@ -79,6 +80,7 @@ class SecretsTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void rejectsReadableKeysAndFilesThatSecretsComeFrom() throws IOException {
         fixture.file("cluster.p12", "keys")
                 .file("cluster.password", SECRET)
@@ -103,7 +105,7 @@ class SecretsTest {
     @Test
     void acceptsReadableFileThatOnlyRefersToSecrets() throws IOException {
         fixture.variable("PASSWORD", SECRET).file("awa.properties", PASSWORD + "=${env:PASSWORD}", "awa.node.name=a");
-        mode(fixture.home().resolve("awa.properties"), "rw-rw-rw-");
+        Readability.share(fixture.home().resolve("awa.properties"));
 
         assertEquals(Optional.of(SECRET), fixture.load().security().password());
     }
@@ -111,7 +113,7 @@ class SecretsTest {
     @Test
     void acceptsReadableFileForPublicSetting() throws IOException {
         fixture.file("name", "db-1").option("awa.node.name", "${file:name}");
-        mode(fixture.home().resolve("name"), "rw-r--r--");
+        Readability.share(fixture.home().resolve("name"));
 
         assertEquals("db-1", fixture.load().identity().name());
     }
@@ -120,8 +122,8 @@ class SecretsTest {
     void findsPasswordBesideKeysAndKeysInDirectory() throws IOException {
         Files.createDirectories(fixture.home().resolve("keys"));
         fixture.file("keys/cluster.p12", "keys").file("keys/cluster.password", SECRET);
-        mode(fixture.home().resolve("keys/cluster.p12"), "rw-------");
-        mode(fixture.home().resolve("keys/cluster.password"), "rw-------");
+        Readability.hide(fixture.home().resolve("keys/cluster.p12"));
+        Readability.hide(fixture.home().resolve("keys/cluster.password"));
 
         for (String place : List.of("keys", "keys/cluster.p12")) {
             var security = fixture.embedded()
@@ -172,7 +174,7 @@ class SecretsTest {
                 .systemProperty("other", "other-" + SECRET)
                 .option("awa.snmp.users.s.auth-password", "${file:secret}")
                 .option(key, value);
-        mode(fixture.home().resolve("secret"), "rw-------");
+        Readability.hide(fixture.home().resolve("secret"));
 
         List<ConfigProblem> problems = fixture.problems();
 
@@ -196,7 +198,7 @@ class SecretsTest {
         fixture.file("node.properties", "awa.node.name=here")
                 .file("cluster.properties", "awa.cluster=orders", PASSWORD + "=${file:cluster.password}")
                 .file("cluster.password", SECRET);
-        mode(fixture.home().resolve("cluster.password"), "rw-------");
+        Readability.hide(fixture.home().resolve("cluster.password"));
         assertEquals("here", fixture.load().identity().name());
         assertEquals("orders", fixture.load().identity().cluster());
 
@@ -205,7 +207,7 @@ class SecretsTest {
                 .file("other/cluster.properties", "awa.cluster=stock", PASSWORD + "=${file:cluster.password}")
                 .file("other/cluster.password", "another-" + SECRET)
                 .option("awa.config", "other/node.properties");
-        mode(other.resolve("cluster.password"), "rw-------");
+        Readability.hide(other.resolve("cluster.password"));
         AwaConfig named = fixture.load();
         assertEquals("there", named.identity().name());
         assertEquals("stock", named.identity().cluster());

@@ -15,14 +15,13 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@EnabledOnOs(OS.LINUX)
 class SettingRulesTest {
 
     @TempDir
@@ -90,6 +89,7 @@ class SettingRulesTest {
 
     /** A user who can write the file could authorize own commands as an operator. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void rejectsOperatorKeyThatEveryUserCanWrite() throws Exception {
         byte[] key = KeyPairGenerator.getInstance("Ed25519")
                 .generateKeyPair()

@@ -2,6 +2,7 @@ package io.arewealive.standalone.backup;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.storage.log.BadBackupException;
+import io.arewealive.internal.BusyFiles;
 import io.arewealive.log.BackupOutcome;
 import io.arewealive.node.ChangesSince;
 import io.arewealive.spi.ExtensionContext;
@@ -10,7 +11,6 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ final class BackupSchedule implements AutoCloseable {
     private Optional<String> deleteObsolete() {
         try {
             for (Path file : undeleted) {
-                Files.deleteIfExists(file);
+                BusyFiles.deleteIfExists(file);
             }
             undeleted = List.of();
             return Optional.empty();

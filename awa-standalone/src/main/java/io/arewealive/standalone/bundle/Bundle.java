@@ -1,13 +1,13 @@
 package io.arewealive.standalone.bundle;
 
+import io.arewealive.core.base.files.FileModes;
+import io.arewealive.core.base.files.PrivateFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
@@ -39,12 +39,7 @@ public final class Bundle implements AutoCloseable {
      * @throws FileAlreadyExistsException if the file exists; it is not overwritten
      */
     public static Bundle create(Path file, UnaryOperator<String> masking) throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        } else {
-            Files.createFile(file);
-        }
-        return new Bundle(Files.newOutputStream(file, StandardOpenOption.WRITE), masking);
+        return new Bundle(Channels.newOutputStream(FileModes.createFile(file, PrivateFile.OWNER)), masking);
     }
 
     /** Adds a text under this name. */

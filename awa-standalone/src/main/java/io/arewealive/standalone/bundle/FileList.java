@@ -1,15 +1,19 @@
 package io.arewealive.standalone.bundle;
 
+import io.arewealive.core.base.files.FileModes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lists the files in a directory with mode, owner, size, time and name, but not their contents. */
@@ -45,13 +49,15 @@ public final class FileList {
 
     private static String line(Path directory, Path file) {
         try {
-            var about = Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            var about = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            Set<PosixFilePermission> mode =
+                    about.isSymbolicLink() ? EnumSet.allOf(PosixFilePermission.class) : FileModes.of(file);
             return String.format(
                     Locale.ROOT,
                     "%s%s %-8s %12d %s %s",
                     about.isDirectory() ? "d" : "-",
-                    PosixFilePermissions.toString(about.permissions()),
-                    about.owner().getName(),
+                    PosixFilePermissions.toString(mode),
+                    Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName(),
                     about.size(),
                     about.lastModifiedTime(),
                     directory.relativize(file));

@@ -35,6 +35,17 @@ public final class Output extends PrintStream {
         return new Output(new RecordingStream(new FileOutputStream(stream), isPipe(number)), charset);
     }
 
+    /** Ends the line with LF on every system, so that output does not depend on where a command runs. */
+    @Override
+    public void println(@Nullable String line) {
+        print(line + "\n");
+    }
+
+    @Override
+    public void println() {
+        print("\n");
+    }
+
     /** Returns why the output is incomplete; empty if it is complete, or if the reader closed the pipe, as {@code head} does. */
     public Optional<String> failure() {
         flush();

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.control;
 
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +49,10 @@ final class LocalServers {
     }
 
     /** Returns whether a process has locked the directory and is not a standalone server. */
-    static boolean isEmbedded(long pid, Path data) {
+    static boolean isEmbedded(long pid, Path data) throws IOException {
+        if (!OperatingSystem.isLinux()) {
+            return JavaProcesses.isEmbedded(pid, data);
+        }
         Path process = PROCESSES.resolve(Long.toString(pid));
         return !isServer(process) && data(process).filter(data::equals).isPresent();
     }

@@ -1,14 +1,16 @@
 package io.arewealive.standalone.control;
 
+import io.arewealive.core.base.files.FileModes;
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
@@ -23,7 +25,6 @@ final class RunFiles {
     private static final String EVERYONE = "control";
     private static final Set<PosixFilePermission> DIRECTORY_MODE = PosixFilePermissions.fromString("rwxr-x---");
     private static final Set<PosixFilePermission> EVERYONE_MODE = PosixFilePermissions.fromString("rw-r--r--");
-    private static final Set<PosixFilePermission> OWNER_MODE = PosixFilePermissions.fromString("rw-------");
 
     private final Path directory;
 
@@ -37,7 +38,7 @@ final class RunFiles {
 
     void create() throws IOException {
         Files.createDirectories(directory);
-        Files.setPosixFilePermissions(directory, DIRECTORY_MODE);
+        FileModes.set(directory, DIRECTORY_MODE);
     }
 
     void write(UserRole role, Map<String, String> texts) throws IOException {
@@ -58,9 +59,9 @@ final class RunFiles {
 
     void delete() throws IOException {
         for (UserRole role : UserRole.values()) {
-            Files.deleteIfExists(file(role.word()));
+            BusyFiles.deleteIfExists(file(role.word()));
         }
-        Files.deleteIfExists(file(EVERYONE));
+        BusyFiles.deleteIfExists(file(EVERYONE));
     }
 
     private Path file(String name) {
@@ -70,15 +71,14 @@ final class RunFiles {
     /** Writes the file atomically. It is never readable by more users than its mode allows. */
     private void write(Path file, Set<PosixFilePermission> mode, Map<String, String> texts) throws IOException {
         Path temporary = directory.resolve(file.getFileName() + ".new");
-        Files.deleteIfExists(temporary);
-        Files.createFile(temporary, PosixFilePermissions.asFileAttribute(OWNER_MODE));
+        BusyFiles.deleteIfExists(temporary);
         var properties = new Properties();
         properties.putAll(texts);
-        var text = new StringWriter();
-        properties.store(text, null);
-        Files.writeString(temporary, text.toString(), StandardCharsets.UTF_8, StandardOpenOption.TRUNCATE_EXISTING);
-        Files.setPosixFilePermissions(temporary, mode);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        try (Writer text = Channels.newWriter(FileModes.createFile(temporary, mode), StandardCharsets.UTF_8)) {
+            properties.store(text, null);
+        }
+        FileModes.set(temporary, mode);
+        BusyFiles.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static Optional<Map<String, String>> read(Path file) throws IOException {

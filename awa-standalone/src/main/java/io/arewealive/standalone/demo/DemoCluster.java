@@ -1,6 +1,7 @@
 package io.arewealive.standalone.demo;
 
 import io.arewealive.core.base.files.Directories;
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.Server;
 import io.arewealive.snmp.Mib;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class DemoCluster implements AutoCloseable {
     /** Creates the directories of the servers {@code db-1}, {@code db-2}, …, without starting them. */
     public static DemoCluster create(Servers servers, LaunchCommand launch, int count) {
         try {
-            var cluster = new DemoCluster(servers, launch, Files.createTempDirectory("awa-demo"));
+            var cluster = new DemoCluster(servers, launch, FileModes.createPrivateTempDirectory("awa-demo"));
             List<Integer> ports = freePorts(count + 1);
             for (int port : ports.subList(0, count)) {
                 cluster.processes.add(

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.demo;
 
+import io.arewealive.internal.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,11 +19,14 @@ public record LaunchCommand(List<String> command) {
         command = List.copyOf(command);
     }
 
-    /** Returns the command that started this process: the start script, or Java with the same class path. */
+    /**
+     * Returns the command that started this process: the start script, or Java with the same class path. On Windows it is always Java, because
+     * killing a batch file would leave its JVM running.
+     */
     public static LaunchCommand likeThisProcess(Class<?> main) {
         String home = System.getProperty("awa.home", "");
         Path script = Path.of(home, "bin", "awa");
-        if (!home.isEmpty() && Files.isExecutable(script)) {
+        if (!home.isEmpty() && !OperatingSystem.isWindows() && Files.isExecutable(script)) {
             return new LaunchCommand(List.of(script.toString()));
         }
         return new LaunchCommand(List.of(

@@ -1,10 +1,10 @@
 package io.arewealive.standalone.demo;
 
+import io.arewealive.core.base.files.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +53,11 @@ final class ServerProcess {
 
     /** Writes the settings of this server to a file that only its owner can read. Must be called before the first start. */
     void settings(Map<String, String> wanted) throws IOException {
-        Path file = Files.createFile(
-                directory.resolve("awa.properties"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        List<String> lines = new ArrayList<>();
-        wanted.forEach((key, value) -> lines.add(key + "=" + value));
-        Files.write(file, lines);
+        Path file = directory.resolve("awa.properties");
+        var text = new StringBuilder();
+        wanted.forEach(
+                (key, value) -> text.append(key).append('=').append(value).append('\n'));
+        PrivateFile.write(file, text.toString(), PrivateFile.OWNER);
         settings.addAll(List.of("--config", file.toString()));
     }
 

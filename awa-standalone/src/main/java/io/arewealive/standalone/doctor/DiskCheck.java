@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -87,7 +88,7 @@ final class DiskCheck {
             Arrays.sort(nanos);
             return nanos[SYNC_COUNT / 2] / 1e6;
         } finally {
-            Files.deleteIfExists(file);
+            BusyFiles.deleteIfExists(file);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.failover.agents.FenceChain;
 import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.process.NodeExec;
@@ -9,7 +10,6 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.InstantSource;
@@ -86,7 +86,7 @@ final class FenceCheck {
 
     private static boolean isPublic(Path file) {
         try {
-            return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+            return FileModes.of(file).contains(PosixFilePermission.OTHERS_READ);
         } catch (IOException e) {
             return false; // reported as a file that cannot be read
         }

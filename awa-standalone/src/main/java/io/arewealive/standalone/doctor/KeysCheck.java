@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.security.KeyStatus;
 import io.arewealive.core.settings.AwaConfig;
@@ -90,7 +91,7 @@ final class KeysCheck {
 
     private static String mode(Path file) {
         try {
-            return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+            return PosixFilePermissions.toString(FileModes.of(file));
         } catch (IOException | UnsupportedOperationException e) {
             return "unknown";
         }

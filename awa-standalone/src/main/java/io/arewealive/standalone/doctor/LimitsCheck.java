@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ final class LimitsCheck {
     private LimitsCheck() {}
 
     static List<Finding> findings(DoctorContext context) {
+        if (OperatingSystem.isWindows()) {
+            return List.of(); // Windows has no such limit
+        }
         String process = context.pid().isPresent() ? Long.toString(context.pid().getAsLong()) : "self";
         try {
             return List.of(evaluate(Files.readString(Path.of("/proc", process, "limits"))));

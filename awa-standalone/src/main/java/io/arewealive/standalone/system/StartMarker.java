@@ -1,6 +1,7 @@
 package io.arewealive.standalone.system;
 
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ public enum StartMarker {
     /** Creates the marker, and the data directory if it is missing. */
     public void create(Path dataDirectory) throws IOException {
         Path file = Files.createDirectories(dataDirectory).resolve(fileName);
-        Files.deleteIfExists(file); // it could be a link
+        BusyFiles.deleteIfExists(file); // it could be a link
         Files.createFile(file);
         Ownership.transferToOwner(dataDirectory);
     }
@@ -44,7 +45,7 @@ public enum StartMarker {
     /** Deletes all markers that exist. */
     public static void deleteAll(Path dataDirectory) throws IOException {
         for (StartMarker marker : values()) {
-            Files.deleteIfExists(dataDirectory.resolve(marker.fileName));
+            BusyFiles.deleteIfExists(dataDirectory.resolve(marker.fileName));
         }
     }
 }

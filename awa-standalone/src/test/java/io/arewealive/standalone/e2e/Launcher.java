@@ -1,5 +1,6 @@
 package io.arewealive.standalone.e2e;
 
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.testkit.LoopbackOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,13 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Runs the launcher: from the distribution that the build made, or else with Java on this class path. */
 public final class Launcher {
 
-    private static final Path SCRIPT = Path.of("target/awa/bin/awa").toAbsolutePath();
-    /** Shells start background jobs with SIGINT ignored, and child processes inherit that. The build may be such a job. */
-    static final List<String> INTERRUPTIBLE = List.of("env", "--default-signal=INT");
+    private static final Path SCRIPT = Path.of("target/awa/bin", OperatingSystem.isWindows() ? "awa.cmd" : "awa")
+            .toAbsolutePath();
+    /** Shells start background jobs with SIGINT ignored, and child processes inherit that. The build may be such a job. Only GNU env has this option. */
+    static final List<String> INTERRUPTIBLE =
+            OperatingSystem.isLinux() ? List.of("env", "--default-signal=INT") : List.of();
 
     private static final long LONGEST_SECONDS = 120;
 
@@ -42,8 +46,15 @@ public final class Launcher {
         }
         command.addAll(0, INTERRUPTIBLE);
         ProcessBuilder builder = builder(directory, command);
-        builder.environment().merge("AWA_JAVA_OPTS", String.join(" ", javaOptions), (all, more) -> all + " " + more);
+        builder.environment().merge("AWA_JAVA_OPTS", variable(javaOptions), (all, more) -> all + " " + more);
         return builder;
+    }
+
+    /** A batch file would take a "|" outside quotes for a pipe. */
+    private static String variable(List<String> javaOptions) {
+        return javaOptions.stream()
+                .map(option -> OperatingSystem.isWindows() ? '"' + option + '"' : option)
+                .collect(Collectors.joining(" "));
     }
 
     private static boolean isBuilt() {
@@ -54,10 +65,10 @@ public final class Launcher {
     public static ProcessBuilder builder(Path directory, List<String> command) {
         var builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
-                .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
+                .redirectInput(ProcessBuilder.Redirect.from(ProcessBuilder.Redirect.DISCARD.file()));
         builder.environment().keySet().removeIf(variable -> variable.startsWith("AWA_"));
         builder.environment().put("AWA_BIND", "127.0.0.1");
-        builder.environment().put("AWA_JAVA_OPTS", String.join(" ", LoopbackOnly.javaOptions()));
+        builder.environment().put("AWA_JAVA_OPTS", variable(LoopbackOnly.javaOptions()));
         return builder;
     }
 

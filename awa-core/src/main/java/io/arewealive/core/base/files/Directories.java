@@ -1,5 +1,7 @@
 package io.arewealive.core.base.files;
 
+import io.arewealive.internal.BusyFiles;
+import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousFileChannel;
@@ -21,21 +23,16 @@ public final class Directories {
         }
         try (Stream<Path> entries = Files.walk(directory)) {
             for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(entry);
+                BusyFiles.deleteIfExists(entry);
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    /** Syncs a directory, also on an interrupted thread. */
+    /** Syncs a directory, also on an interrupted thread. Does nothing on Windows, which cannot open a directory and keeps names in its journal. */
     public static void sync(Path directory) throws IOException {
-        sync(directory, System.getProperty("os.name", ""));
-    }
-
-    /** Windows cannot open a directory as a file, and keeps names in its journal. */
-    static void sync(Path directory, String system) throws IOException {
-        if (!system.startsWith("Windows")) {
+        if (!OperatingSystem.isWindows()) {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
             }

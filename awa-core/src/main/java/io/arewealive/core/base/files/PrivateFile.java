@@ -1,5 +1,6 @@
 package io.arewealive.core.base.files;
 
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,14 +9,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
 
-/** Writes files atomically. They are on disk when the call returns, and their permissions never exceed the given mode. */
+/** Writes files atomically. They are on disk when the call returns, and their permissions never exceed the given mode; see {@link FileModes}. */
 public final class PrivateFile {
 
     /** The mode of a file that only its owner can read. */
@@ -51,31 +50,21 @@ public final class PrivateFile {
         if (directory == null) {
             throw new IOException(file + " is not a file");
         }
-        boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         Path temporary = directory.resolve("." + file.getFileName() + "." + UUID.randomUUID() + ".tmp");
         try {
-            fill(temporary, bytes, isPosix);
-            if (isPosix && !mode.equals(OWNER)) {
-                Files.setPosixFilePermissions(temporary, mode);
+            fill(temporary, bytes, mode);
+            if (!mode.equals(OWNER)) {
+                FileModes.set(temporary, mode);
             }
             move(temporary, file, replace);
         } finally {
-            Files.deleteIfExists(temporary);
+            BusyFiles.deleteIfExists(temporary);
         }
-        if (isPosix) {
-            try (var names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
-            }
-        }
+        Directories.sync(directory);
     }
 
-    /** Creates and opens the file in one step, so that the owner of the directory cannot put a link in its place. */
-    private static void fill(Path file, byte[] bytes, boolean isPosix) throws IOException {
-        FileAttribute<?>[] atFirst = isPosix
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER)}
-                : new FileAttribute<?>[0];
-        try (var channel =
-                FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), atFirst)) {
+    private static void fill(Path file, byte[] bytes, Set<PosixFilePermission> mode) throws IOException {
+        try (FileChannel channel = FileModes.createFile(file, mode)) {
             ByteBuffer rest = ByteBuffer.wrap(bytes);
             while (rest.hasRemaining()) {
                 channel.write(rest);
@@ -86,7 +75,7 @@ public final class PrivateFile {
 
     private static void move(Path temporary, Path file, boolean replace) throws IOException {
         if (replace) {
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            BusyFiles.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return;
         }
         try {
@@ -95,7 +84,7 @@ public final class PrivateFile {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(file.toString());
             }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            BusyFiles.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.arewealive.core.fleet.check;
 
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -171,7 +172,7 @@ final class ActionLedger {
         }
         lines++;
         if (isNew) {
-            Files.move(place, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            BusyFiles.move(place, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             Directories.sync(to.toAbsolutePath().resolveSibling("."));
             lines = runExpiryMillis.size() + lastActionMillis.size();
         }

@@ -7,6 +7,7 @@ import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -85,6 +86,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
         public Probe create(PartSettings settings) {
             Optional<Path> said = settings.find("path", PathPolicy::requireAbsolute);
             return new CapacityProbe(settings, (house, timeout) -> {
+                OperatingSystem.requireLinux("inodes probes");
                 Path path = place(said, house);
                 Execution run = house.exec()
                         .runUnrecorded(
@@ -115,6 +117,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
         @Override
         public Probe create(PartSettings settings) {
             return new CapacityProbe(settings, (house, timeout) -> {
+                OperatingSystem.requireLinux("memory probes");
                 List<String> lines = Files.readAllLines(Path.of("/proc/meminfo"));
                 return new Capacity(
                         KIBI * number("MemAvailable:", lines), KIBI * number("MemTotal:", lines), "bytes of memory");

@@ -5,6 +5,7 @@ import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.part.PartSettings;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -66,6 +67,9 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
         public Probe create(PartSettings settings) {
             double max = Limits.find(settings, "max", LoadProbe::number).orElse(2.0);
             return new LoadProbe(house -> {
+                if (OperatingSystem.isWindows()) { // which has no load average
+                    throw new UnsupportedOperationException(OperatingSystem.needsLinux("load probes"));
+                }
                 var machine = ManagementFactory.getOperatingSystemMXBean();
                 int cores = Cores.of(Path.of("/sys/devices/system/cpu/online"), machine.getAvailableProcessors());
                 double load = machine.getSystemLoadAverage() / cores;

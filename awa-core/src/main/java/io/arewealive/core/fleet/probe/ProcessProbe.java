@@ -5,6 +5,7 @@ import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,6 +71,9 @@ final class ProcessProbe implements HostProbe {
 
     @Override
     public Finding look(Instant now, Duration timeout) {
+        if (OperatingSystem.isWindows()) {
+            return Finding.of(StateCode.UNKNOWN, OperatingSystem.needsLinux("process probes"));
+        }
         long self = ProcessHandle.current().pid();
         Optional<String> real = program.map(ProcessProbe::real);
         boolean runs = ProcessTable.all()

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Backoff;
+import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
@@ -101,6 +102,12 @@ public final class CrashNotifier implements AutoCloseable {
     }
 
     private void run() {
+        if (OperatingSystem.isWindows()) {
+            LOG.info(
+                    "node={} Windows has no guard process: if this process is killed, other nodes take over only after its leases have expired",
+                    name);
+            return;
+        }
         Duration pause = pollInterval;
         try {
             while (!isClosed()) {

@@ -1,15 +1,18 @@
 package io.arewealive.core.settings.sources;
 
+import io.arewealive.core.base.files.WindowsAcl;
 import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +20,8 @@ import java.util.Set;
 /**
  * Checks that other users cannot read files that contain secrets.
  *
- * <p>The mode must be 0600, or 0640 for a file that belongs to root, which is how distribution packages install them. File systems without
- * modes are not checked.
+ * <p>The mode must be 0600, or 0640 for a file that belongs to root, which is how distribution packages install them. On Windows, an ACL that
+ * admits other users causes a warning instead of an error.
  */
 public final class SecretFiles {
 
@@ -37,6 +40,10 @@ public final class SecretFiles {
     public void check(ConfigProblems problems) {
         files.forEach((file, use) -> {
             try {
+                if (WindowsAcl.appliesTo(file)) {
+                    checkAcl(file, use, problems);
+                    return;
+                }
                 PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
                 String owner = attributes.owner().getName();
                 if (isOpen(attributes.permissions(), owner)) {
@@ -46,6 +53,17 @@ public final class SecretFiles {
                 // no modes, or no such file, which is reported when the file is read
             }
         });
+    }
+
+    private static void checkAcl(Path file, Use use, ConfigProblems problems) throws IOException {
+        List<String> readers = WindowsAcl.othersWith(AclEntryPermission.READ_DATA, file);
+        if (!readers.isEmpty()) {
+            problems.warn(
+                    use.key(),
+                    use.origin(),
+                    "is secret, and " + String.join(", ", readers) + " can read " + file + ": run "
+                            + WindowsAcl.restrictCommand(file) + ", or set " + Keys.ALLOW_READABLE.name() + "=true");
+        }
     }
 
     public static boolean isOpen(Set<PosixFilePermission> mode, String owner) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The sources of settings other than the builder.
@@ -13,14 +14,14 @@ import java.util.TreeMap;
  * @param environment of the process
  * @param workingDirectory contains {@code awa.properties} and {@code cluster_info.json}, and is the base of relative paths
  * @param systemDirectory contains {@code *.properties} for the whole machine
- * @param hostName of this machine, the default name of a node
+ * @param hostName returns the name of this machine, which is the default name of a node. The call can take seconds on macOS
  */
 public record Sources(
         Map<String, String> systemProperties,
         Map<String, String> environment,
         Path workingDirectory,
         Path systemDirectory,
-        String hostName) {
+        Supplier<String> hostName) {
 
     /** Copies the maps. */
     public Sources {
@@ -35,7 +36,7 @@ public record Sources(
                 System.getenv(),
                 Path.of("").toAbsolutePath(),
                 Path.of("/etc/awa"),
-                OwnName.ofThisMachine());
+                OwnName.lazily());
     }
 
     private static Map<String, String> systemPropertiesOfJvm() {

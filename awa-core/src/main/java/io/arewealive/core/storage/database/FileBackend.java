@@ -2,6 +2,7 @@ package io.arewealive.core.storage.database;
 
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ final class FileBackend implements StoreBackend {
                                 + " is still in use by an earlier instance in this process, which reads its damaged files in an endless loop");
             }
             if (Files.notExists(present) && Files.exists(next)) {
-                Files.move(next, present);
+                BusyFiles.move(next, present);
             }
             Directories.delete(next);
             boolean fresh = isEmpty(present);
@@ -101,7 +102,7 @@ final class FileBackend implements StoreBackend {
             } else {
                 Directories.delete(present);
             }
-            Files.move(next, present);
+            BusyFiles.move(next, present);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -224,7 +225,7 @@ final class FileBackend implements StoreBackend {
         if (Files.exists(present)) {
             int number = kept.isEmpty() ? 1 : number(kept.get(kept.size() - 1)) + 1;
             Path aside = data.resolve(DAMAGED + number);
-            Files.move(present, aside);
+            BusyFiles.move(present, aside);
             log.warn("store={} was damaged and is kept as {}", present, aside.getFileName());
         }
     }

@@ -271,6 +271,11 @@ public final class DataDirectory implements AutoCloseable {
         return text;
     }
 
+    /** Returns whether a node has opened the directory. Must not be called by that node's process, which would lose its lock. */
+    public static boolean isInUse(Path directory) throws IOException {
+        return DirectoryLock.isHeld(directory);
+    }
+
     /** Returns whether no node has ever started in this directory. */
     public static boolean isNew(Path directory) {
         try {

@@ -25,6 +25,10 @@ final class DirectoryLock implements Closeable {
 
     private static final String PROCESS_LOCK = "lock";
     private static final String JVM_LOCK = "lock.jvm";
+
+    /** The locked range begins after the content, because Windows lets no other process read locked bytes. */
+    private static final long LOCKED_FROM = 64;
+
     private static final long POLL_MILLIS = 50;
     private static final int MAX_POLLS = 300;
 
@@ -52,7 +56,7 @@ final class DirectoryLock implements Closeable {
             jvmLock.truncate(0);
             FileChannel processLock = open(directory.resolve(PROCESS_LOCK));
             try {
-                lock(processLock, directory);
+                lockDespiteProbe(processLock, directory);
                 String pid = ProcessHandle.current().pid() + "\n";
                 processLock.truncate(0).write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
                 return new DirectoryLock(jvmLock, processLock);
@@ -63,6 +67,15 @@ final class DirectoryLock implements Closeable {
         } catch (IOException | HeldException e) {
             jvmLock.close();
             throw e;
+        }
+    }
+
+    /** Returns whether a process holds the lock. Must not be called by that process, which would lose its lock. */
+    static boolean isHeld(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory.resolve(PROCESS_LOCK), StandardOpenOption.READ)) {
+            return channel.tryLock(LOCKED_FROM, 1, true) == null;
+        } catch (OverlappingFileLockException e) {
+            return true;
         }
     }
 
@@ -93,18 +106,32 @@ final class DirectoryLock implements Closeable {
                     throw e;
                 }
             }
-            try {
-                Thread.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new HeldException("another instance in this process, which is being closed");
-            }
+            pause(new HeldException("another instance in this process, which is being closed"));
+        }
+    }
+
+    /** Tries twice, because {@link #isHeld} locks the file for a moment. */
+    private static void lockDespiteProbe(FileChannel processLock, Path directory) throws IOException, HeldException {
+        try {
+            lock(processLock, directory);
+        } catch (HeldException e) {
+            pause(e);
+            lock(processLock, directory);
+        }
+    }
+
+    private static void pause(HeldException onInterrupt) throws HeldException {
+        try {
+            Thread.sleep(POLL_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw onInterrupt;
         }
     }
 
     private static void lock(FileChannel channel, Path directory) throws IOException, HeldException {
         try {
-            if (channel.tryLock() == null) {
+            if (channel.tryLock(LOCKED_FROM, 1, false) == null) {
                 throw new HeldException(holder(directory));
             }
         } catch (OverlappingFileLockException e) {

@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.log;
 
+import io.arewealive.internal.BusyFiles;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
@@ -108,13 +109,13 @@ public record KnownNodes(
         Path unfinished = directory.resolve(UNFINISHED);
         try {
             Files.writeString(unfinished, text);
-            Files.move(
+            BusyFiles.move(
                     unfinished,
                     directory.resolve(NAME),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            Files.deleteIfExists(unfinished); // the space is needed for other files
+            BusyFiles.deleteIfExists(unfinished); // the space is needed for other files
             throw e;
         }
     }

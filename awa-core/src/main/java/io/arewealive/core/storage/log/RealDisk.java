@@ -1,6 +1,7 @@
 package io.arewealive.core.storage.log;
 
 import io.arewealive.core.base.files.Directories;
+import io.arewealive.internal.BusyFiles;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -113,13 +114,13 @@ public final class RealDisk implements Disk {
     public void rename(String from, String to) throws IOException {
         release(from);
         release(to);
-        Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+        BusyFiles.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void delete(String file) throws IOException {
         release(file);
-        Files.delete(directory.resolve(file));
+        BusyFiles.delete(directory.resolve(file));
     }
 
     @Override

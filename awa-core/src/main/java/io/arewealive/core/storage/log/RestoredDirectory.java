@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.internal.BusyFiles;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ public final class RestoredDirectory {
                 fresh.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
             }
             LastStart.write(disk, said);
-            Files.delete(directory.resolve(MARKER));
+            BusyFiles.delete(directory.resolve(MARKER));
             disk.forceDirectory();
             var identity =
                     new Identity(node, Optional.of(clusterId), clusterName, Epoch.FIRST, IncarnationHistory.NONE);
@@ -124,8 +125,8 @@ public final class RestoredDirectory {
                     .toList();
         }
         for (Path path : deepestFirst) {
-            Files.delete(path);
+            BusyFiles.delete(path);
         }
-        Files.deleteIfExists(directory.resolve(MARKER)); // last, because it marks the rest as left over
+        BusyFiles.deleteIfExists(directory.resolve(MARKER)); // last, because it marks the rest as left over
     }
 }

@@ -2,6 +2,7 @@ package io.arewealive.core.storage.tiebreaker;
 
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
+import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -60,7 +61,7 @@ final class DirectoryTieBreaker implements TieBreaker {
                 && create(clusterId, next.number(), next.text())
                 && newest(clusterId).orElse(-1) == next.number();
         if (isMade && next.number() > MAX_RECORDS) {
-            Files.deleteIfExists(file(clusterId, next.number() - MAX_RECORDS));
+            BusyFiles.deleteIfExists(file(clusterId, next.number() - MAX_RECORDS));
         }
         return isMade;
     }
@@ -94,7 +95,7 @@ final class DirectoryTieBreaker implements TieBreaker {
                     && Files.isSameFile(
                             temporary, target); // the response of a file server may be lost, and the call be repeated
         } finally {
-            Files.deleteIfExists(temporary);
+            BusyFiles.deleteIfExists(temporary);
         }
     }
 

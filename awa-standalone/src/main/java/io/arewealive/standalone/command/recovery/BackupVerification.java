@@ -1,6 +1,7 @@
 package io.arewealive.standalone.command.recovery;
 
 import io.arewealive.core.base.files.Directories;
+import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.settings.ConfigLoader;
 import io.arewealive.core.storage.log.BadBackupException;
 import io.arewealive.standalone.backup.BackupDirectory;
@@ -9,7 +10,6 @@ import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.LauncherPlan;
 import io.arewealive.standalone.cli.Shell;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class BackupVerification {
     /** Verifies the given file, or else the newest scheduled backup, and prints the result. */
     void run(Optional<Path> given) throws IOException {
         BackupInput input = BackupInput.read(shell, given.orElseGet(this::newestScheduled));
-        Path temporary = Files.createTempDirectory("awa-verify-");
+        Path temporary = FileModes.createPrivateTempDirectory("awa-verify-");
         try {
             input.restoration().verify(temporary, Instant.now());
         } catch (BadBackupException e) {

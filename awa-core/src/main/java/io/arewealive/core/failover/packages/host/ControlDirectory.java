@@ -5,6 +5,7 @@ import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,10 @@ public record ControlDirectory(
 
     /** Reads the directory that the settings name, if any. */
     public static ControlDirectory check(AwaConfig config) {
+        if (!OperatingSystem.isLinux() && PackageSettings.of(config).isEnabled()) {
+            var refusal = new ConfigProblem(SETTING, "this host", OperatingSystem.needsLinux("failover packages"));
+            return new ControlDirectory(List.of(refusal), List.of(), Map.of());
+        }
         List<ConfigProblem> errors = new ArrayList<>();
         List<ConfigProblem> warnings = new ArrayList<>();
         Map<String, ControlFile> files = new TreeMap<>();

@@ -9,6 +9,7 @@ import io.arewealive.core.failover.agents.ResourceAction;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.settings.PackageSettings;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,6 +66,7 @@ public final class PackageControls {
         Optional<ControlScript> script = Optional.empty();
         Optional<String> defect;
         try {
+            OperatingSystem.requireLinux("failover packages");
             if (definition.scripted() && settings.scripts().isPresent()) {
                 script = ControlScript.find(settings.scripts().get(), name, threads.node());
             }

@@ -70,7 +70,7 @@ public final class StopSupervisor implements AutoCloseable {
         this.directory = directory;
         this.here = here;
         if (!Files.isReadable(UPTIME)) {
-            throw new IOException("failover packages require Linux");
+            throw new IOException("failover packages require " + UPTIME + "; mount /proc");
         }
         this.process = ShellFinder.ofDefaultPath()
                 .inheritingEnvironment()
