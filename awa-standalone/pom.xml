@@ -152,9 +152,10 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>sh</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
-                <argument>${project.basedir}/src/build/swap</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/build/Swap.java</argument>
                 <argument>${project.build.directory}/stage/awa</argument>
                 <argument>${project.build.directory}/awa</argument>
               </arguments>

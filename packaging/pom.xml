@@ -18,6 +18,7 @@
 
   <properties>
     <root>${project.build.directory}/root</root>
+    <packages.skip>false</packages.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -44,6 +45,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/src/build/stage</argument>
@@ -66,6 +68,7 @@
               <goal>jdeb</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <deb>[[buildDir]]/awa_[[version]]_all.deb</deb>
               <controlDir>${project.build.directory}/deb</controlDir>
               <changesOut>[[buildDir]]/awa_[[version]]_all.changes</changesOut>
@@ -105,6 +108,7 @@
               <goal>rpm</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <packageName>awa</packageName>
               <summary>Cluster membership, leader election and failover</summary>
               <license>Apache-2.0</license>
@@ -223,6 +227,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The packages are for Linux, and shell scripts assemble them. -->
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <packages.skip>true</packages.skip>
+      </properties>
+    </profile>
     <profile>
       <id>netns</id>
       <properties>

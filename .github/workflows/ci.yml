@@ -41,3 +41,29 @@ jobs:
         run: |
           apt-get install -y -qq --no-install-recommends mkdocs mkdocs-material python3-pymdownx
           site/build
+
+  developer-machine:
+    name: ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    # These jobs have not run yet, so they do not block a change. Remove this line once they pass.
+    continue-on-error: true
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: ./awa demo --once
+        if: runner.os != 'Windows'
+      - run: awa demo --once
+        if: runner.os == 'Windows'
+        shell: cmd
+      - run: mvn -B verify
+      - run: mvn -B install -DskipTests
