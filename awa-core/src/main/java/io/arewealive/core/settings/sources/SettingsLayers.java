@@ -2,7 +2,6 @@ package io.arewealive.core.settings.sources;
 
 import io.arewealive.AwaProvider;
 import io.arewealive.core.settings.keys.Catalogue;
-import io.arewealive.core.settings.keys.KeySpec;
 import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.Origins;
@@ -46,7 +45,7 @@ public final class SettingsLayers {
         List<SettingsLayer> layers = new ArrayList<>(List.of(options()));
         if (plan.standalone()) {
             layers.add(systemProperties());
-            layers.add(environment());
+            layers.add(new EnvironmentSettings(sources.environment(), Origins::variable, problems).read());
         }
         files(namedFile(layers)).forEach(path -> file(path).ifPresent(layers::add));
         if (plan.standalone()) {
@@ -102,30 +101,6 @@ public final class SettingsLayers {
                     "is secret, and every user of this machine can read a command line; use ${file:PATH} or ${env:NAME}"
                             + " there, or a configuration file");
         }
-    }
-
-    private SettingsLayer environment() {
-        Map<String, String> texts = new TreeMap<>();
-        Map<String, String> origins = new TreeMap<>();
-        var links = new ServiceLinks(sources.environment());
-        sources.environment().forEach((variable, text) -> {
-            if (!variable.startsWith(Catalogue.VARIABLE_PREFIX) || Catalogue.isScriptVariable(variable)) {
-                return;
-            }
-            if (links.has(variable)) {
-                Catalogue.keyOfVariable(variable).ifPresent(key -> warnAboutServiceVariable(variable, key));
-            } else {
-                Catalogue.keyOfVariable(variable)
-                        .ifPresentOrElse(
-                                key -> {
-                                    texts.put(key, text);
-                                    origins.put(key, Origins.variable(variable));
-                                },
-                                () -> warnAboutUnknownVariable(variable));
-            }
-        });
-        texts.values().removeIf(String::isEmpty);
-        return SettingsLayer.of(texts, key -> origins.getOrDefault(key, "environment"));
     }
 
     private Optional<Path> namedFile(List<SettingsLayer> layers) {
@@ -214,24 +189,5 @@ public final class SettingsLayers {
                 problems.error(key, layer.origin(key), "is set more than once; keep one line");
             }
         }
-    }
-
-    private void warnAboutServiceVariable(String variable, String key) {
-        problems.warn(
-                variable,
-                Origins.variable(variable),
-                "is set by Kubernetes for a service of that name, and has no effect on " + key
-                        + "; give the service another name, or set enableServiceLinks: false in the pod");
-    }
-
-    private void warnAboutUnknownVariable(String variable) {
-        String guess = variable.toLowerCase(java.util.Locale.ROOT).replace('_', '.');
-        String nearest = Catalogue.find(Catalogue.nearest(guess))
-                .map(KeySpec::environmentName)
-                .orElse("");
-        problems.warn(
-                variable,
-                Origins.variable(variable),
-                "is not known and has no effect; the most similar variable is " + nearest);
     }
 }
