@@ -49,6 +49,8 @@
     <logback.version>1.6.6</logback.version>
     <parsson.version>1.1.9</parsson.version>
     <angus-mail.version>2.0.5</angus-mail.version>
+    <!-- For tests only, and not managed, so that Spring Boot keeps its own version. -->
+    <snakeyaml.version>2.4</snakeyaml.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jspecify.version>1.0.1</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>

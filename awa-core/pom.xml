@@ -67,6 +67,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The parser of YAMLConfiguration. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
       <scope>test</scope>

@@ -38,6 +38,7 @@ nav:
           - production.md
       - Applications:
           - embedding.md
+          - commons-configuration.md
           - spring-boot.md
           - spring-boot-actuator.md
           - shedlock.md

@@ -42,10 +42,11 @@ import javax.sql.DataSource;
  *
  * <h2>Other settings</h2>
  *
- * <p>{@link #set(String, String)} accepts every configuration setting. An embedded node reads only the settings given to this builder and
- * the file named by {@link #config}. Only the launcher reads {@code /etc/awa}, {@code awa.properties} in the working directory,
- * {@code AWA_X} environment variables and {@code -Dawa.x} system properties. A value can refer to an environment variable, a system
- * property or a file: {@code set("awa.node.name", "${env:HOSTNAME}")}, {@code ${sys:NAME}}, {@code ${file:PATH}}.
+ * <p>{@link #set(String, String)} accepts every configuration setting. An embedded node reads only the settings given to this builder, a
+ * Commons Configuration object passed to {@link #resource}, and the file named by {@link #config}. Only the launcher reads
+ * {@code /etc/awa}, {@code awa.properties} in the working directory, {@code AWA_X} environment variables and {@code -Dawa.x} system
+ * properties. A value can refer to an environment variable, a system property or a file: {@code set("awa.node.name", "${env:HOSTNAME}")},
+ * {@code ${sys:NAME}}, {@code ${file:PATH}}.
  *
  * <p>This class is not thread-safe.
  */
@@ -53,6 +54,9 @@ public final class AwaBuilder {
 
     /** The former name of {@code awa.tie-breaker}, under which applications override the setting or look it up. */
     private static final String FORMER_TIE_BREAKER = "awa.witness";
+
+    /** The base type of Commons Configuration, by name because this module has no dependencies. */
+    private static final String CONFIGURATION = "org.apache.commons.configuration2.ImmutableConfiguration";
 
     private final Map<String, String> settings = new TreeMap<>();
     private final Map<String, String> origins = new TreeMap<>();
@@ -255,12 +259,33 @@ public final class AwaBuilder {
     }
 
     /**
-     * Lets AWA use one of the application's objects: an {@code MBeanServer}, {@code DataSource}, {@code JChannel} or {@code InstantSource}.
-     * AWA never closes the object.
+     * Lets AWA use one of the application's objects: an {@code MBeanServer}, {@code DataSource}, {@code JChannel}, {@code InstantSource}
+     * or the {@code Configuration} of Apache Commons Configuration 2. AWA never closes the object.
+     *
+     * <p>With a {@code Configuration}, the settings can come from the application's XML, YAML, environment or database sources:
+     *
+     * <pre>{@code
+     * Awa awa = Awa.builder().resource(Configuration.class, configuration).start();
+     * }</pre>
+     *
+     * <p>{@link #start} reads the keys that begin with {@code awa.} or {@code AWA_} once. Settings given to this builder override the
+     * configuration, and the configuration overrides the file named by {@link #config}. The type may be {@code ImmutableConfiguration} or
+     * any subtype. If you pass several configurations, only the last one is used.
      */
     public <T> AwaBuilder resource(Class<T> type, T instance) {
         resources.put(type, instance);
+        configurationType(type).ifPresent(base -> resources.put(base, instance));
         return this;
+    }
+
+    /** Returns the type under which the node looks up a configuration; empty if the given type is not a configuration. */
+    private static Optional<Class<?>> configurationType(Class<?> type) {
+        try {
+            Class<?> base = Class.forName(CONFIGURATION, false, type.getClassLoader());
+            return base.isAssignableFrom(type) ? Optional.of(base) : Optional.empty();
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -11,6 +11,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,9 @@ class NoLibraryForFilesTest {
             Object builder =
                     service.loadClass("io.arewealive.Awa").getMethod("builder").invoke(null);
             builders.getMethod("config", Path.class).invoke(builder, file);
+            // Other resources need no configuration library either.
+            builders.getMethod("resource", Class.class, Object.class)
+                    .invoke(builder, InstantSource.class, InstantSource.system());
 
             var refused = assertThrows(
                     InvocationTargetException.class,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
+import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Provides;
 import java.lang.module.ModuleFinder;
@@ -30,6 +31,9 @@ class ModulePathIT {
     private static final Path SOURCES = Path.of("src/test/resources/modular");
     private static final String OWN = "awa-api,awa-core,awa-jmx,awa-snmp,awa-http";
     private static final String REQUIRED = "jgroups,parsson,jakarta.json-api,slf4j-api,snmp4j,httpcore5";
+    private static final Path CONFIGURED = Path.of("src/test/resources/modular-configured");
+    private static final String COMMONS =
+            "commons-configuration2,commons-lang3,commons-text,commons-logging,commons-io";
 
     @TempDir
     Path home;
@@ -66,6 +70,23 @@ class ModulePathIT {
 
         assertTrue(output.contains("MBeans: 2\nmodule: io.arewealive.core\n"), output);
         assertFalse(Pattern.compile("Exception|Error|\\bdev\\b").matcher(output).find(), output);
+    }
+
+    /** {@link #modularApplicationRunsCluster} shows that a node starts without Commons Configuration. */
+    @Test
+    void modularApplicationPassesItsCommonsConfiguration() throws Exception {
+        String libraries = jars("awa-api,awa-core," + REQUIRED + "," + COMMONS).stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+        String classes = home.resolve("classes").toString();
+        String[] arguments = {
+            "-p", libraries, "-d", classes, CONFIGURED + "/module-info.java", CONFIGURED + "/Service.java"
+        };
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
+
+        String output = java("-p", classes + File.pathSeparator + libraries, "-m", "com.example/com.example.Service");
+
+        assertTrue(output.contains("awa.cluster=orders from MapConfiguration"), output);
     }
 
     @Test

@@ -92,6 +92,11 @@ public final class Catalogue {
         return find(key).filter(KeySpec::secret).isPresent();
     }
 
+    /** Returns whether the value of a setting is a comma-separated list. */
+    public static boolean isList(String key) {
+        return find(key).filter(spec -> spec.type().isList()).isPresent();
+    }
+
     /** Returns the key that an environment variable sets. Single settings take precedence over families. */
     public static Optional<String> keyOfVariable(String variable) {
         return FAMILIES_LAST.stream()

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -16,13 +17,37 @@ import java.util.stream.Stream;
  * @param texts the values of each key; more than one if the source repeats the key
  * @param origins the position of a key in the source, such as {@code awa.properties:3}
  * @param file the source, if it is a configuration file
+ * @param variables resolves the variables that the source defines itself, such as the keys of the application
  */
-record SettingsLayer(Map<String, List<String>> texts, UnaryOperator<String> origins, Optional<Path> file) {
+record SettingsLayer(
+        Map<String, List<String>> texts,
+        UnaryOperator<String> origins,
+        Optional<Path> file,
+        Function<String, Optional<String>> variables) {
+
+    SettingsLayer(Map<String, List<String>> texts, UnaryOperator<String> origins, Optional<Path> file) {
+        this(texts, origins, file, name -> Optional.empty());
+    }
 
     static SettingsLayer of(Map<String, String> texts, UnaryOperator<String> origins) {
         Map<String, List<String>> all = new TreeMap<>();
         texts.forEach((key, text) -> all.put(key, List.of(text)));
         return new SettingsLayer(all, origins, Optional.empty());
+    }
+
+    /** Returns the value of a variable in the first layer that defines the variable. */
+    static Optional<String> variable(List<SettingsLayer> layers, String name) {
+        for (SettingsLayer layer : layers) {
+            Optional<String> value = layer.variables().apply(name);
+            if (value.isPresent()) {
+                return value;
+            }
+        }
+        return Optional.empty();
+    }
+
+    SettingsLayer withVariables(Function<String, Optional<String>> lookup) {
+        return new SettingsLayer(texts, origins, file, lookup);
     }
 
     Set<String> keys() {

@@ -22,8 +22,8 @@ import java.util.TreeMap;
  * Reads all sources of settings, in descending order of precedence.
  *
  * <p>For the launcher these are options, system properties, environment variables, files and {@code cluster_info.json}. An embedded node
- * uses only the settings of its builder and the file that the builder names, because anything else on the machine is meant for other
- * programs.
+ * uses only the settings of its builder, the application's Commons Configuration and the file that these name, because anything else on
+ * the machine is meant for other programs.
  */
 public final class SettingsLayers {
 
@@ -46,6 +46,10 @@ public final class SettingsLayers {
         if (plan.standalone()) {
             layers.add(systemProperties());
             layers.add(new EnvironmentSettings(sources.environment(), Origins::variable, problems).read());
+        }
+        for (SettingsLayer layer : HostConfiguration.read(plan, problems)) {
+            rejectUnknown(layer);
+            layers.add(layer);
         }
         files(namedFile(layers)).forEach(path -> file(path).ifPresent(layers::add));
         if (plan.standalone()) {
@@ -108,7 +112,7 @@ public final class SettingsLayers {
         for (SettingsLayer layer : layers) {
             if (layer.has(key)) {
                 try {
-                    var outside = new Variables(sources, setting -> Optional.empty());
+                    var outside = new Variables(sources, name -> SettingsLayer.variable(layers, name));
                     Path file = Keys.CONFIG.type().parse(outside.replace(layer.raw(key), false));
                     return Optional.of(sources.workingDirectory().resolve(file));
                 } catch (IllegalArgumentException e) {

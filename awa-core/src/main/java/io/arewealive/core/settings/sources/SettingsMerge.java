@@ -24,7 +24,7 @@ public final class SettingsMerge {
     public SettingsMerge(List<SettingsLayer> layers, Sources sources, ConfigProblems problems) {
         this.layers = List.copyOf(layers);
         this.problems = problems;
-        this.variables = new Variables(sources, this::raw);
+        this.variables = new Variables(sources, this::variable);
     }
 
     /** Returns the values of all known settings that are set. An empty value restores the default. */
@@ -95,6 +95,11 @@ public final class SettingsMerge {
             problems.error(key, origin, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
+    }
+
+    /** Returns the value of {@code ${name}}: a setting, or otherwise a variable of the application's configuration. */
+    private Optional<String> variable(String name) {
+        return raw(name).or(() -> SettingsLayer.variable(layers, name));
     }
 
     private Optional<String> raw(String key) {

@@ -3,8 +3,9 @@ package io.arewealive.core.settings.types;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Parses lists in settings. */
+/** Parses and formats lists in settings. */
 public final class ListText {
 
     private ListText() {}
@@ -12,6 +13,13 @@ public final class ListText {
     /** Returns the elements of a comma-separated list. An escaped comma is part of the element; empty elements are dropped. */
     public static List<String> split(String text) {
         return ValueTypes.split(text);
+    }
+
+    /** Returns a comma-separated list, with the escapes that {@link #split} needs to return the same elements. */
+    public static String join(List<String> elements) {
+        return elements.stream()
+                .map(element -> element.replace("\\", "\\\\").replace(",", "\\,"))
+                .collect(Collectors.joining(","));
     }
 
     /**

@@ -20,6 +20,9 @@ public record ValueType<T>(
         boolean free,
         UnaryOperator<String> normalizer) {
 
+    /** The beginning of the rule of every list type. */
+    static final String LIST_RULE = "a comma-separated list, each element ";
+
     /** Creates a type whose texts are parsed unchanged. */
     public ValueType(String rule, Function<String, T> parser, Function<T, String> printer, boolean free) {
         this(rule, parser, printer, free, UnaryOperator.identity());
@@ -33,6 +36,11 @@ public record ValueType<T>(
     /** Returns the same type with another conversion of common notations. */
     ValueType<T> withNormalizer(UnaryOperator<String> other) {
         return new ValueType<>(rule, parser, printer, free, other);
+    }
+
+    /** Returns whether a value is a comma-separated list. */
+    public boolean isList() {
+        return rule.startsWith(LIST_RULE);
     }
 
     /**

@@ -179,7 +179,7 @@ public final class ValueTypes {
 
     public static <T> ValueType<List<T>> listOf(ValueType<T> type) {
         return new ValueType<>(
-                "a comma-separated list, each element " + type.rule(),
+                ValueType.LIST_RULE + type.rule(),
                 text -> split(text).stream().map(type::parse).toList(),
                 list -> list.stream().map(type::print).collect(Collectors.joining(",")),
                 type.free(),

@@ -1,0 +1,156 @@
+package io.arewealive.core.settings.sources;
+
+import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.Masking;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.commons.configuration2.CombinedConfiguration;
+import org.apache.commons.configuration2.CompositeConfiguration;
+import org.apache.commons.configuration2.ImmutableConfiguration;
+import org.apache.commons.configuration2.SubsetConfiguration;
+import org.apache.commons.configuration2.event.ConfigurationErrorEvent;
+import org.apache.commons.configuration2.event.EventListener;
+import org.apache.commons.configuration2.event.EventSource;
+
+/** Reads keys, values and variables from a Commons Configuration object. Use this class only if the library is present. */
+final class CommonsReader {
+
+    /** A key that no configuration contains, and that is valid in every key syntax. */
+    private static final String ABSENT_KEY = "awa-absent-key";
+
+    private final ImmutableConfiguration root;
+    private final ConfigProblems problems;
+
+    /** Takes an {@link ImmutableConfiguration} as an object, so that the caller can be loaded without the library. */
+    CommonsReader(Object configuration, ConfigProblems problems) {
+        this.root = (ImmutableConfiguration) configuration;
+        this.problems = problems;
+    }
+
+    /** Returns the sources in descending order of precedence. A source that cannot be read is left out, and reported as a problem. */
+    List<HostSource> sources() {
+        List<HostSource> sources = new ArrayList<>();
+        addSources(root, sources);
+        return sources;
+    }
+
+    /**
+     * Returns the value that the application's configuration has for {@code ${name}}; empty if it has none.
+     *
+     * @throws IllegalArgumentException if the lookup fails
+     */
+    Optional<String> valueOf(String name) {
+        String variable = "${" + name + "}";
+        try {
+            // An immutable configuration does not expose its interpolator, but applies it to default values.
+            return Optional.ofNullable(root.getString(ABSENT_KEY, variable)).filter(text -> !text.equals(variable));
+        } catch (RuntimeException | LinkageError e) {
+            // The exception's message is left out, because it may quote a secret.
+            String reason = e.getClass().getName();
+            throw new IllegalArgumentException(
+                    "has a variable that " + nameOf(root) + " cannot resolve (" + reason + "); correct it", e);
+        }
+    }
+
+    /**
+     * Reads the parts of a composite one by one, so that messages name the part, and the first part wins even if the parts spell a key
+     * differently. A subclass is read as a whole, because it may change the values of its parts.
+     */
+    private void addSources(ImmutableConfiguration configuration, List<HostSource> sources) {
+        if (configuration.getClass().equals(CompositeConfiguration.class)) {
+            partsOf(configuration).forEach(part -> addSources(part, sources));
+        } else {
+            read(configuration).ifPresent(sources::add);
+        }
+    }
+
+    /** Also listens for errors, because a {@code DatabaseConfiguration} throws no exception if its database fails, and appears empty. */
+    private Optional<HostSource> read(ImmutableConfiguration source) {
+        List<Throwable> failures = new CopyOnWriteArrayList<>();
+        EventListener<ConfigurationErrorEvent> listener = event -> failures.add(event.getCause());
+        List<EventSource> observed = eventSourcesIn(source);
+        observed.forEach(each -> each.addEventListener(ConfigurationErrorEvent.READ, listener));
+        try {
+            HostSource content = contentOf(source);
+            if (failures.isEmpty()) {
+                return Optional.of(content);
+            }
+        } catch (RuntimeException | LinkageError e) {
+            failures.add(e);
+        } finally {
+            observed.forEach(each -> each.removeEventListener(ConfigurationErrorEvent.READ, listener));
+        }
+        String reason = Masking.inUrl(String.valueOf(failures.get(0)));
+        problems.error(
+                "configuration",
+                nameOf(source),
+                "cannot be read (" + reason + "); make this source available before you start the node");
+        return Optional.empty();
+    }
+
+    private static HostSource contentOf(ImmutableConfiguration source) {
+        Map<String, List<String>> values = new TreeMap<>();
+        List<String> otherKeys = new ArrayList<>();
+        for (Iterator<String> keys = source.getKeys(); keys.hasNext(); ) {
+            String key = keys.next();
+            if (HostSource.isForAwa(key)) {
+                // Not getString, which returns only the first value of a list, and does not support ${file:PATH}.
+                Object value = source.getProperty(key);
+                if (value != null) {
+                    values.put(key, textsOf(value));
+                }
+            } else {
+                otherKeys.add(key);
+            }
+        }
+        return new HostSource(nameOf(source), values, otherKeys);
+    }
+
+    private static List<String> textsOf(Object value) {
+        if (value instanceof Object[] array) {
+            return textsOf(Arrays.asList(array));
+        }
+        if (value instanceof Collection<?> elements) {
+            return elements.stream().map(each -> String.valueOf(each)).toList();
+        }
+        return List.of(String.valueOf(value));
+    }
+
+    private static List<EventSource> eventSourcesIn(ImmutableConfiguration configuration) {
+        List<EventSource> found = new ArrayList<>();
+        if (configuration instanceof EventSource events) {
+            found.add(events);
+        }
+        partsOf(configuration).forEach(part -> found.addAll(eventSourcesIn(part)));
+        return found;
+    }
+
+    /** Returns the configurations to which a configuration delegates. */
+    private static List<ImmutableConfiguration> partsOf(ImmutableConfiguration configuration) {
+        List<ImmutableConfiguration> parts = new ArrayList<>();
+        if (configuration instanceof CompositeConfiguration composite) {
+            for (int i = 0; i < composite.getNumberOfConfigurations(); i++) {
+                parts.add(composite.getConfiguration(i));
+            }
+        } else if (configuration instanceof CombinedConfiguration combined) {
+            parts.addAll(combined.getConfigurations());
+        } else if (configuration instanceof SubsetConfiguration subset) {
+            parts.add(subset.getParent());
+        }
+        return parts;
+    }
+
+    /** Returns the class name, and not {@code toString()}, which may list all values including the secrets. */
+    private static String nameOf(ImmutableConfiguration configuration) {
+        Class<?> type = configuration.getClass();
+        return type.isAnonymousClass() || Proxy.isProxyClass(type) ? "Configuration" : type.getSimpleName();
+    }
+}

@@ -1,0 +1,4 @@
+module com.example {
+    requires io.arewealive.api;
+    requires org.apache.commons.configuration2;
+}
