@@ -54,7 +54,7 @@ final class HostConfiguration {
                     key.get(),
                     source.name(),
                     "has no effect; did you mean " + Catalogue.PREFIX + key.get()
-                            + "? Do not pass subset(\"awa\"), and in XML put the element <awa> inside the root element");
+                            + "? Do not pass subset(\"awa\"), and in XML put <awa> inside the root element");
         }
     }
 }
