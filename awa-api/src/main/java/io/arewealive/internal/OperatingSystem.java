@@ -2,29 +2,19 @@ package io.arewealive.internal;
 
 import java.io.IOException;
 
-/** The operating systems that AWA treats differently. */
-public enum OperatingSystem {
-    LINUX,
-    WINDOWS,
-    /** macOS and other Unix systems, which have a shell and POSIX permissions, but not the {@code /proc} of Linux. */
-    OTHER_UNIX;
+/** The system on which this process runs. macOS is neither Linux nor Windows: it has a shell and POSIX permissions, but no {@code /proc}. */
+public final class OperatingSystem {
 
-    /** The system on which this process runs. */
-    public static final OperatingSystem CURRENT = named(System.getProperty("os.name", ""));
+    private static final String NAME = System.getProperty("os.name", "an unknown system");
 
-    static OperatingSystem named(String name) {
-        if (name.startsWith("Windows")) {
-            return WINDOWS;
-        }
-        return name.equals("Linux") ? LINUX : OTHER_UNIX;
-    }
+    private OperatingSystem() {}
 
     public static boolean isLinux() {
-        return CURRENT == LINUX;
+        return NAME.equals("Linux");
     }
 
     public static boolean isWindows() {
-        return CURRENT == WINDOWS;
+        return NAME.startsWith("Windows");
     }
 
     /**
@@ -33,7 +23,7 @@ public enum OperatingSystem {
      * @param features the feature in the plural, such as "failover packages"
      */
     public static String needsLinux(String features) {
-        return features + " require Linux, but this machine runs " + System.getProperty("os.name", "another system")
+        return features + " require Linux, but this machine runs " + NAME
                 + "; use a Linux host, virtual machine or container";
     }
 
