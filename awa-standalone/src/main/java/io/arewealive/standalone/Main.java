@@ -130,6 +130,10 @@ public final class Main implements Callable<Integer> {
         selectCommands(subcommands(shell, stop), arguments)
                 .forEach((word, subcommand) -> commands.addSubcommand(word, subcommand.get()));
         commands.getSubcommands().values().forEach(Main::addHelp);
+        if (OperatingSystem.isWindows() && !shell.terminal().isOutputTerminal()) {
+            // In Git Bash, picocli would write colors even into a pipe.
+            commands.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+        }
         return commands.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8))
                 .setExpandAtFiles(false)

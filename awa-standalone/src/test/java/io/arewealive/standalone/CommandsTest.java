@@ -155,8 +155,8 @@ class CommandsTest {
 
     @Test
     void findsOnlyServerOfMachineByItsProcess() throws IOException {
-        Path one = Path.of("/srv/one");
-        Path other = Path.of("/srv/other");
+        Path one = home.resolve("/srv/one");
+        Path other = home.resolve("/srv/other");
         awa.run("status");
         awa.servers.running(one);
         awa.run("status");
@@ -168,9 +168,9 @@ class CommandsTest {
         assertEquals(64, several.code());
         assertEquals("""
                 awa: 2 servers are running on this machine; select one by its data directory:
-                  --data /srv/one
-                  --data /srv/other
-                """, several.err());
+                  --data %s
+                  --data %s
+                """.formatted(one, other), several.err());
         assertEquals(3, awa.run("status").code());
         awa.run("events", "--data", "/srv/other");
         Files.createDirectories(home.resolve("data"));

@@ -38,7 +38,11 @@ class ConfigWarningsTest {
     void warnsAboutAQuotedCommandThatNamesNoFile(String command, boolean warns) throws IOException {
         Files.createFile(home.resolve("start web"));
 
-        var run = check("awa.services.web.", "probe=tcp", "port=80", "start=" + command.replace("@", home.toString()));
+        var run = check(
+                "awa.services.web.",
+                "probe=tcp",
+                "port=80",
+                "start=" + command.replace("@", home.toString().replace('\\', '/')));
 
         assertEquals(0, run.code(), run::toString);
         assertEquals(warns, run.toString().contains("remove the quotes"), run::toString);

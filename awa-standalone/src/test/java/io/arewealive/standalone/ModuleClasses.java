@@ -30,7 +30,7 @@ final class ModuleClasses {
                             .toList()) {
                         String name = root.relativize(each)
                                 .toString()
-                                .replace('/', '.')
+                                .replace(root.getFileSystem().getSeparator(), ".")
                                 .replaceAll("\\.class$", "");
                         all.add(Class.forName(name, false, sample.getClassLoader()));
                     }

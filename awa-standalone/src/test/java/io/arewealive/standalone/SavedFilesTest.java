@@ -26,6 +26,8 @@ import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -109,6 +111,7 @@ class SavedFilesTest {
 
     @ParameterizedTest
     @EnumSource
+    @DisabledOnOs(OS.WINDOWS)
     void rejectsScriptThatCannotRun(SavedAs form) throws IOException {
         Path file = form.write(home.resolve("web"), "#!/bin/sh\n[ \"$1$2\" != echorestarts ] || echo 3\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -37,14 +37,14 @@ public final class ConfigLoader {
                 setting -> plan.dataSource(setting).isPresent());
         PreviousStart previousStart = PreviousStart.in(new ConfigAssembly(values, surroundings).directory());
         previousStart.fill(values);
+        if (!values.get(Keys.ALLOW_READABLE)) {
+            filesWithSecrets(merge, values, sources).check(problems);
+        }
         AwaConfig config = new ConfigAssembly(
                         values,
                         surroundings.withHostName(
                                 () -> previousStart.hostName(sources.hostName().get())))
                 .assemble();
-        if (!values.get(Keys.ALLOW_READABLE)) {
-            filesWithSecrets(merge, values, sources).check(problems);
-        }
         new ExtensionRules(config).check(problems);
         problems.throwIfAny();
         return config;

@@ -2,6 +2,7 @@ package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,7 @@ class PrecedenceTest {
         var setting = strong.configure().apply(weak.configure().apply(fixture)).setting(KEY);
 
         assertEquals(strong.name(), setting.value());
-        assertEquals(strong.origin().replace("ETC", fixture.etc().toString()), setting.origin());
+        assertEquals(strong.origin().replace("ETC/", fixture.etc() + File.separator), setting.origin());
     }
 
     @Test

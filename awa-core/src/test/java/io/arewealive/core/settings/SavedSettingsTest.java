@@ -34,7 +34,7 @@ class SavedSettingsTest {
                 form,
                 "cluster.properties",
                 "# Größe\nawa.cluster = orders\nawa.exec.keys = "
-                        + fixture.home().resolve("alice.pub") + "\n");
+                        + fixture.home().resolve("alice.pub").toString().replace('\\', '/') + "\n");
         save(
                 fixture,
                 form,
@@ -56,8 +56,8 @@ class SavedSettingsTest {
                 fixture.home().resolve("größe.p12"),
                 config.security().keystore().orElseThrow());
         assertEquals(
-                fixture.home().resolve("alice.pub").toString(),
-                fixture.setting("awa.exec.keys").value());
+                fixture.home().resolve("alice.pub"),
+                Path.of(fixture.setting("awa.exec.keys").value()));
     }
 
     private static void save(ConfigFixture fixture, SavedAs form, String name, String text) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.settings.types.HostPort;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +82,8 @@ class VariablesTest {
         fixture.option("awa.data", "/srv/${awa.cluster}/${awa.node.votes}").option("awa.cluster", "orders");
 
         assertEquals(
-                Path.of("/srv/orders/auto"), fixture.load().place().directory().orElseThrow());
+                fixture.home().resolve("/srv/orders/auto"),
+                fixture.load().place().directory().orElseThrow());
     }
 
     @Test
@@ -110,7 +112,7 @@ class VariablesTest {
 
         assertEquals("awa.cluster", problem.key());
         assertEquals("awa.properties:2", problem.origin());
-        String named = expression.replace("${file:", "${file:" + fixture.home() + "/");
+        String named = expression.replace("${file:", "${file:" + fixture.home() + File.separator);
         assertTrue(problem.message().startsWith(named + " "), problem::message);
     }
 

@@ -21,7 +21,7 @@ class WindowsSecretsTest {
 
     @Test
     void warnsOnlyIfOtherUsersCanReadSecret() throws IOException {
-        var fixture = new ConfigFixture(directory).file("awa.properties", "awa.store.password=hunter2-hunter2");
+        var fixture = new ConfigFixture(directory).file("awa.properties", "awa.snmp.v2c.community=hunter2-hunter2");
         Path file = fixture.home().resolve("awa.properties");
         assertEquals(List.of(), warningsAboutSecrets(fixture));
 

@@ -13,7 +13,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.snmp4j.TransportMapping;
 import org.snmp4j.TransportStateReference;
@@ -21,7 +21,7 @@ import org.snmp4j.smi.Address;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.TransportListener;
 
-@EnabledOnOs(OS.LINUX)
+@DisabledOnOs(OS.MAC) // which has only one loopback address
 @Tag("smoke")
 class SocketIT {
 

@@ -21,7 +21,7 @@ final class LimitsCheck {
 
     static List<Finding> findings(DoctorContext context) {
         if (OperatingSystem.isWindows()) {
-            return List.of(); // Windows has no such limit
+            return List.of(Finding.ok(SUBJECT, "open files: no limit"));
         }
         String process = context.pid().isPresent() ? Long.toString(context.pid().getAsLong()) : "self";
         try {

@@ -9,6 +9,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +42,6 @@ class TextFileTest {
         "missing, specify a file with numbers",
         ".,       specify a file with numbers",
         "long,    has more than 8 bytes",
-        "/dev/zero, has more than 8 bytes",
         "latin,   is not UTF-8"
     })
     void rejectsFilesThatAreNotText(String name, String why) throws Exception {
@@ -50,5 +51,13 @@ class TextFileTest {
         CommandFailed failed = assertThrows(CommandFailed.class, () -> read(name, ""));
 
         assertTrue(failed.getMessage().startsWith(name) && failed.getMessage().contains(why), failed::toString);
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void rejectsEndlessDevice() {
+        CommandFailed failed = assertThrows(CommandFailed.class, () -> read("/dev/zero", ""));
+
+        assertTrue(failed.getMessage().startsWith("/dev/zero has more than 8 bytes"), failed::toString);
     }
 }

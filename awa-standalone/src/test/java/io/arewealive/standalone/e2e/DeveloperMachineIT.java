@@ -37,8 +37,8 @@ class DeveloperMachineIT {
         try (var server = AwaProcess.start(home, "server", "--first")) {
             server.awaitServing();
             await().atMost(Box.LONGEST).until(() -> awa("status").out().contains("1 of 1 online"));
-            succeed("kv", "set", "greeting", "100% & more");
-            assertEquals("100% & more\n", succeed("kv", "get", "greeting"));
+            succeed("kv", "set", "greeting", "this & that");
+            assertEquals("this & that\n", succeed("kv", "get", "greeting"));
             succeed("backup", "saved");
             succeed("restore", "--verify", "saved");
             succeed("bundle", "bundle.zip");

@@ -2,6 +2,7 @@ package io.arewealive.core.process.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -65,7 +66,9 @@ public final class ProgramText {
     }
 
     static boolean isIntact(String text) {
-        return text.indexOf(REPLACEMENT) < 0 || LOCALE.equals(UTF_8);
+        return text.indexOf(REPLACEMENT) < 0
+                || LOCALE.equals(UTF_8)
+                || OperatingSystem.isWindows(); // which has no LC_ALL
     }
 
     /** Returns the commands that decode the variables. */

@@ -11,14 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("G6")
-@EnabledOnOs(OS.LINUX)
 class NoFollowFileTest {
 
     @TempDir
@@ -41,6 +40,7 @@ class NoFollowFileTest {
     /** A part of the path is replaced after it was checked for links. */
     @ParameterizedTest
     @ValueSource(strings = {"a", "a/b", "a/b/file"})
+    @DisabledOnOs(OS.WINDOWS)
     void refusesPathInWhichLinkReplacesPart(String part) throws IOException {
         Path root = Files.createDirectory(directory.toRealPath().resolve("root"));
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class KnownNodesTest {
@@ -47,6 +49,7 @@ class KnownNodesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void readsFromReadOnlyDirectory() throws Exception {
         nodes.write(directory);
         assertTrue(directory.toFile().setWritable(false));

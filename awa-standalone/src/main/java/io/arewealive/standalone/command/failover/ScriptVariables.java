@@ -13,6 +13,7 @@ import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.core.settings.types.UsualForms;
+import io.arewealive.internal.OperatingSystem;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import java.io.IOException;
@@ -51,6 +52,9 @@ public final class ScriptVariables {
                 Optional.of(script).filter(ControlFile::isControlFile).map(ScriptVariables::read);
         this.settings = new TreeMap<>(file.map(ControlFile::properties).orElse(Map.of()));
         file.map(ControlFile::warnings).ifPresent(warnings::addAll);
+        if (settings.isEmpty() && OperatingSystem.isWindows()) {
+            throw new CommandFailed(Exit.FAILED, OperatingSystem.needsLinux("control scripts"));
+        }
         if (settings.isEmpty() && (!Files.isRegularFile(script) || !Files.isExecutable(script))) {
             throw new CommandFailed(
                     Exit.FAILED,

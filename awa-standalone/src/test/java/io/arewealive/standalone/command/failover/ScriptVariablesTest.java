@@ -19,6 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +33,7 @@ public class ScriptVariablesTest {
     private Path directory;
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void readsNumberedServiceAddresses() throws IOException {
         PackageDefinition definition = script("""
                 #!/bin/sh
@@ -46,6 +50,7 @@ public class ScriptVariablesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void readsPlacementConstraints() throws IOException {
         PackageDefinition definition = script("""
                 #!/bin/sh
@@ -60,6 +65,7 @@ public class ScriptVariablesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void readsReactionToLossOfQuorum() throws IOException {
         assertTrue(script("#!/bin/sh\n[ $2 != quorum_loss ] || echo freeze\n").freezes());
 
@@ -70,11 +76,13 @@ public class ScriptVariablesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void unknownAnswerToFlagCountsAsNo() throws IOException {
         assertFalse(script("#!/bin/sh\n[ $2 != fence ] || echo manual\n").fences());
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void rejectsInvalidAddressWithVariable() {
         var refused = assertThrows(CommandFailed.class, () -> script("#!/bin/sh\n[ $2 != ip_1 ] || echo db-1\n"));
 
@@ -82,6 +90,7 @@ public class ScriptVariablesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void readsScriptOfDocumentation() throws IOException {
         String page = Files.readString(Path.of("../docs/packages.md"));
         int begin = page.indexOf("#!/bin/sh");
@@ -90,6 +99,14 @@ public class ScriptVariablesTest {
 
         assertEquals(Duration.ofSeconds(30), definition.stop());
         assertEquals(List.of("10.0.0.51/32"), addresses(definition));
+    }
+
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void refusesScriptOnWindows() {
+        var refused = assertThrows(CommandFailed.class, () -> script("#!/bin/sh\n"));
+
+        assertTrue(refused.getMessage().startsWith("control scripts require Linux"), refused::getMessage);
     }
 
     @Test

@@ -101,11 +101,12 @@ class ControlFileTest {
     @Test
     void warnsOfQuotedCommandUnlessProgramExists() throws IOException {
         Path program = directory.resolve("my program");
-        assertWarning(read("fence=\"" + program + "\""), "fence= with quotes around the whole line");
+        String line = "fence=\"" + program.toString().replace('\\', '/') + "\"";
+        assertWarning(read(line), "fence= with quotes around the whole line");
 
         Files.createFile(program);
 
-        assertEquals(List.of(), read("fence=\"" + program + "\"").warnings());
+        assertEquals(List.of(), read(line).warnings());
     }
 
     @Test
