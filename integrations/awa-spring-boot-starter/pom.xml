@@ -121,10 +121,6 @@
           <forkCount>3</forkCount>
           <!-- These tests run with Spring Boot 3. HostApplicationIT also covers 4.0 and the newest release. -->
           <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
-          <systemPropertyVariables>
-            <test.version>${project.version}</test.version>
-            <test.repository>${settings.localRepository}</test.repository>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.testkit.LoopbackOnly;
+import io.arewealive.testkit.Manual;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -56,11 +56,7 @@ class ShedLockRecipeIT {
     }
 
     private static String block(String language, String text) throws IOException {
-        return Stream.of(Files.readString(Path.of("../../docs/shedlock.md")).split("```", -1))
-                .filter(block -> block.startsWith(language + "\n") && block.contains(text))
-                .findFirst()
-                .orElseThrow()
-                .substring(language.length());
+        return Manual.block("shedlock.md", language, text);
     }
 
     private Path build(String annotations, String dependencies) throws IOException, InterruptedException {
