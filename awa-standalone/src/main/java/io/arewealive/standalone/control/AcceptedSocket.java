@@ -19,7 +19,7 @@ final class AcceptedSocket extends Socket {
     private static final int MAX_IDLE_MILLIS = 60_000;
 
     /** An address reserved for documentation (RFC 5737), which no machine has. */
-    private static final byte[] REMOTE_ADDRESS = {(byte) 192, 0, 2, 1};
+    private static final String REMOTE_ADDRESS = "192.0.2.1";
 
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Runnable whenClosed;
@@ -34,10 +34,15 @@ final class AcceptedSocket extends Socket {
         try {
             boolean here =
                     peer != null && (peer.isLoopbackAddress() || NetworkInterface.getByInetAddress(peer) != null);
-            return here ? InetAddress.getByAddress(REMOTE_ADDRESS) : peer;
+            return here ? InetAddress.getByName(REMOTE_ADDRESS) : peer;
         } catch (IOException e) {
             throw new IllegalStateException("cannot determine the addresses of this machine", e);
         }
+    }
+
+    /** Describes a client for the log, given the address that RMI reports for it. */
+    static String describeClient(String rmiHost) {
+        return rmiHost.equals(REMOTE_ADDRESS) ? "this machine" : rmiHost;
     }
 
     /** Returns the real address of the client. */

@@ -69,7 +69,7 @@ final class RegistryEndpoint implements RMIServer {
 
     private static String caller() {
         try {
-            return RemoteServer.getClientHost();
+            return AcceptedSocket.describeClient(RemoteServer.getClientHost());
         } catch (ServerNotActiveException e) {
             return "here";
         }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.testkit.Ports;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.Attribute;
 import javax.management.MBeanServer;
@@ -43,6 +47,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Uses the JMX port with a client that has only the JDK. */
 @SuppressWarnings("BanJNDI") // The test started the server with this address.
@@ -152,6 +157,27 @@ class RemotePortIT {
     void rejectsWrongCredentials(String user, String password) {
         assertThrows(SecurityException.class, () -> connect(user, password));
         assertThrows(SecurityException.class, () -> JMXConnectorFactory.connect(url()));
+    }
+
+    @Test
+    void logsRejectedLocalLoginAsLocal() {
+        var logger = (Logger) LoggerFactory.getLogger(RegistryEndpoint.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        try {
+            assertThrows(SecurityException.class, () -> connect("alice", "wrong"));
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        List<String> lines =
+                log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+        assertTrue(
+                lines.contains(
+                        "jmx refused a wrong user or password from this machine; failed logins since startup: 1"),
+                lines::toString);
     }
 
     @Test
