@@ -12,7 +12,10 @@ import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.internal.AlertDetails;
+import io.arewealive.internal.EventTimes;
 import io.arewealive.status.Severity;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Passes the effects of the state machine to the components that execute them. Called only by the loop; never blocks. */
@@ -157,8 +160,22 @@ public final class EffectDispatcher implements Consumer<Effect> {
         } else if (isDuplicate || isRoutine) {
             LOG.debug("node={} event={} {}", node, event.number(), event.message());
         } else {
-            logEvent(event.severity(), event.message());
+            logEvent(event.severity(), describeMonitoringGap(event).orElse(event.message()));
         }
+    }
+
+    /**
+     * Rewords the event about a gap in monitoring. Its stored text claims that there was no leader since the last monitoring record, but after a
+     * restart, the cluster has worked for up to a minute beyond that record. The stored text is replicated state, and must not change.
+     */
+    private static Optional<String> describeMonitoringGap(Event event) {
+        Optional<Instant> from = EventTimes.detail(event, "from");
+        Optional<Instant> to = EventTimes.detail(event, "to");
+        if (event.type() != EventType.QUORUM || from.isEmpty() || to.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("node monitoring resumed at " + to.get() + " after the cluster was stopped or had no leader;"
+                + " monitoring had stopped at " + from.get() + " or up to a minute later");
     }
 
     private void logEvent(Severity severity, String text) {
