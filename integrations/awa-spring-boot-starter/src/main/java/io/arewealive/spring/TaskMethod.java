@@ -17,6 +17,7 @@ import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
@@ -25,6 +26,13 @@ import org.springframework.util.ReflectionUtils;
 record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Method method, A annotation) {
 
     TaskMethod {
+        if (KotlinDetector.isSuspendingFunction(method)) {
+            throw invalid(
+                    method,
+                    annotation,
+                    "is a Kotlin suspend function, so it would return before its work is done;"
+                            + " remove \"suspend\", and call the suspending code in runBlocking { ... } inside the function's body");
+        }
         if (method.getReturnType() != void.class
                 || (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) != 0) {
             throw invalid(method, annotation, "must return void, and must not be private, static or final");
