@@ -59,6 +59,8 @@ final class HostBackend implements StoreBackend {
                         e);
             }
             throw e;
+        } catch (RuntimeException e) {
+            throw new UnfitDatabaseException(WrappedDataSource.advice(e).orElseThrow(() -> e), e);
         }
     }
 

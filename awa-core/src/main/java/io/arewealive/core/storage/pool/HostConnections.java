@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.database.PoolEviction;
+import io.arewealive.core.storage.database.WrappedDataSource;
 import io.arewealive.show.FailureText;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -78,6 +79,14 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     @Override
     public <T> T use(Work<T> work) throws SQLException {
+        try {
+            return useOwnOrBorrowed(work);
+        } catch (RuntimeException e) {
+            throw new SQLException(WrappedDataSource.advice(e).orElseThrow(() -> e), e);
+        }
+    }
+
+    private <T> T useOwnOrBorrowed(Work<T> work) throws SQLException {
         Optional<Taken> own = takeOwn(false);
         Taken taken = own.isPresent() ? own.get() : borrow();
         LimitedConnection connection = taken.connection();
