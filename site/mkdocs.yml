@@ -43,6 +43,7 @@ nav:
           - spring-boot-actuator.md
           - shedlock.md
           - Kubernetes: project/samples/kubernetes/README.md
+          - local-development.md
           - testing.md
           - runtimes.md
       - Discovery and database:

@@ -67,7 +67,8 @@ public final class JobOptions {
      * of the lease before they start the next run.
      *
      * <p>The default is the interval between the run's scheduled time and the next scheduled time, but at least 3 s and at most 30 s. A
-     * lease shorter than {@code awa.lease} is raised to {@code awa.lease}.
+     * lease shorter than {@code awa.lease} is raised to {@code awa.lease}. If the JVM was launched for debugging and the node is alone in its
+     * cluster, the default is 10 minutes, so that a breakpoint does not interrupt the run.
      *
      * @param time 1 s to 1 h
      * @throws IllegalArgumentException if the time is out of range

@@ -22,6 +22,7 @@ import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.JobCalls;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class JobController {
     private final JobWrites writes;
     private volatile Map<String, String> conflicts = Map.of();
     private volatile boolean isClosing;
+    private boolean hasCheckedForDebugger; // guarded by this
     private boolean isUnused = true;
     private boolean warnsOfManyRuns = true;
 
@@ -102,8 +104,25 @@ public final class JobController {
         }
         var task = new JobThreads.Task(JobCalls.of(name, options, work), options);
         runs.put(name, task);
+        if (!hasCheckedForDebugger) {
+            hasCheckedForDebugger = true;
+            rulesThread.execute(this::checkForDebugger);
+        }
         rulesThread.execute(() -> rules.enter(name, times, schedule.catchesUp(), options, clusterTime.get()));
         return () -> unregister(name, task, options);
+    }
+
+    /** Runs with the first job and not on the caller's thread, so that loading the management classes does not delay the startup. */
+    private void checkForDebugger() {
+        if (DebugAgent.isLaunchedForDebugging(
+                ManagementFactory.getRuntimeMXBean().getInputArguments())) {
+            rules.allowForBreakpoints();
+            LOG.info(
+                    "node={} this JVM was launched for debugging: while the node is alone in its cluster, the default job lease is {} minutes,"
+                            + " so that a breakpoint does not interrupt a run (see local-development.md)",
+                    threads.node(),
+                    ScheduleRules.DEBUG_LEASE.toMinutes());
+        }
     }
 
     private synchronized void unregister(String name, JobThreads.Task task, JobOptions options) {

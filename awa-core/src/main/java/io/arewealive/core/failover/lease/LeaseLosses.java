@@ -115,7 +115,7 @@ public final class LeaseLosses {
         return pauseNanos >= silentNanos / 3
                 ? new Cause(
                         "this process paused for " + seconds(pauseNanos),
-                        "check garbage collection and the host's load",
+                        "check for long garbage collections, an overloaded host and breakpoints that suspend all threads",
                         true)
                 : new Cause(
                         "no quorum confirmed the renewal",

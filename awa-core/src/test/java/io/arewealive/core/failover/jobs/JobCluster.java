@@ -53,6 +53,7 @@ final class JobCluster {
         NodeState state = NodeState.ONLINE;
         boolean isConnected = true;
         boolean hasAllRecords = true;
+        boolean isAlone;
 
         /** The kinds of writes that are lost, with an unknown outcome. */
         final Set<Class<?>> lost = new HashSet<>();
@@ -102,7 +103,7 @@ final class JobCluster {
                     hasAllRecords,
                     isConnected,
                     JobEntries.of(records()),
-                    Map.of(a.id, a.member(), b.id, b.member()),
+                    isAlone ? Map.of(id, member()) : Map.of(a.id, a.member(), b.id, b.member()),
                     skippedUntil);
         }
 

@@ -94,6 +94,37 @@ class JobLeaseTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true,,600", "true,5,5", "false,,3"})
+    void debuggerRaisesOnlyTheDefaultOfTheOnlyNode(boolean isAlone, Integer option, int lease) {
+        cluster.a.rules.allowForBreakpoints();
+        cluster.a.isAlone = isAlone;
+        register(1, option == null ? JobOptions.DEFAULT : JobOptions.DEFAULT.withLease(Duration.ofSeconds(option)));
+        cluster.run(200);
+        cluster.millis += lease * 1_000L;
+        cluster.run(10);
+
+        assertEquals(List.of(), cluster.a.interruptions);
+        assertEquals(
+                lease * (1 + 1 / 6.0 + 1 / 10.0) + 1,
+                cluster.store.terms().get(0).millis() / 1e3,
+                0.001);
+    }
+
+    @Test
+    void debuggedRunIsInterruptedAtItsTimeLimitAndLeftBehindWithTheUsualLease() {
+        cluster.a.rules.allowForBreakpoints();
+        cluster.a.isAlone = true;
+        register(1, JobOptions.DEFAULT.withTimeLimit(Duration.ofSeconds(10)));
+        cluster.run(200);
+        cluster.millis += 20_000;
+        cluster.run(10);
+
+        assertEquals(List.of(Interruption.TIME_LIMIT), cluster.a.interruptions);
+        assertEquals(
+                Duration.ofMillis(4_800), cluster.a.rules.leftBehind().get(0).timeToLive());
+    }
+
     @Test
     void claimFromBeforeRecoveryBeginsNoRun() {
         register(3_600, JobOptions.DEFAULT);

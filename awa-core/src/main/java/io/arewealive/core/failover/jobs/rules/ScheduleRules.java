@@ -36,6 +36,9 @@ import java.util.function.LongPredicate;
  */
 public final class ScheduleRules {
 
+    /** The default job lease of the only node while it is being debugged. A breakpoint suspends the thread that renews the lease. */
+    public static final Duration DEBUG_LEASE = Duration.ofMinutes(10);
+
     private static final Duration BROKEN_RETRY_DELAY = Duration.ofMinutes(1);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
@@ -65,6 +68,7 @@ public final class ScheduleRules {
     private int simultaneous;
     private boolean isWaitingForOthers;
     private boolean isClosing;
+    private boolean isDebugged;
     private OptionalLong leasesLostAt = OptionalLong.empty();
 
     private LeaseTiming leadershipTiming;
@@ -87,6 +91,11 @@ public final class ScheduleRules {
     /** Changes the shortest lease of future runs. */
     public void setTiming(LeaseTiming timing) {
         leadershipTiming = timing;
+    }
+
+    /** Gives future runs the {@link #DEBUG_LEASE} by default, provided that this node is alone in the node table when it claims them. */
+    public void allowForBreakpoints() {
+        isDebugged = true;
     }
 
     /** Reports the size of all of AWA's records. */
@@ -228,7 +237,7 @@ public final class ScheduleRules {
         return jobs.isEmpty();
     }
 
-    /** Returns the leases of the runs that have not ended, if the long lease of the node has lengthened them. */
+    /** Returns the leases of the runs that have not ended, if the long lease of the node or a debugger has lengthened them. */
     public List<ShorterLease> leftBehind() {
         return jobs.values().stream()
                 .flatMap(job -> job.localRun.flatMap(run -> run.leftBehind(leadershipTiming.fixed())).stream())
@@ -363,6 +372,13 @@ public final class ScheduleRules {
         return RunTiming.of(job.definition.options(), job.definition.times(), due, leadershipTiming);
     }
 
+    private RunTiming timingOfClaim(ScheduledJob job, Instant due, JobSnapshot snapshot) {
+        LeaseTiming node = isDebugged && snapshot.nodes().size() == 1
+                ? leadershipTiming.lengthenedTo(DEBUG_LEASE)
+                : leadershipTiming;
+        return RunTiming.of(job.definition.options(), job.definition.times(), due, node);
+    }
+
     private void follow(ScheduledJob job, LocalRun local, JobEntry entry, long nowNanos) {
         boolean hasLease =
                 entry.lease().filter(each -> each.number() == local.token).isPresent();
@@ -472,7 +488,7 @@ public final class ScheduleRules {
                     next.attempt().begun(job.definition.options(), wall),
                     earlier.limitedTo(historySize(snapshot)),
                     entry.run().flatMap(ScheduledRun::failingSince));
-            RunTiming timing = timing(job, next.due());
+            RunTiming timing = timingOfClaim(job, next.due(), snapshot);
             job.claimed(entry.runRevision(), nowNanos, timing);
             decisions.add(new JobDecision.ClaimRun(
                     beginWrite(job, entry.runRevision(), nowNanos),
