@@ -16,11 +16,11 @@ import org.springframework.util.function.SingletonSupplier;
 @Configuration(proxyBeanMethods = false)
 class ActuatorConfiguration {
 
-    private static final String HEALTH_ENABLED =
+    static final String HEALTH_ENABLED =
             "${management.health.awa.enabled:${management.health.defaults.enabled:true}}";
 
     /** Off by default, because each indicator also counts for the health of the whole application. */
-    private static final String JOIN_ENABLED = "${management.health.awajoin.enabled:false}";
+    static final String JOIN_ENABLED = "${management.health.awajoin.enabled:false}";
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")

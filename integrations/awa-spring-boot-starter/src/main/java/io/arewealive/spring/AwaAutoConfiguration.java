@@ -23,10 +23,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * <p>With {@code awa.enabled=false}, no node starts and annotated methods do not run.
  */
 @AutoConfiguration
-@Import({ActuatorConfiguration.class, HttpConfiguration.class})
+@Import({ActuatorConfiguration.class, HttpConfiguration.class, AotRecorder.class})
 public final class AwaAutoConfiguration {
 
-    private static final String NODE_BEAN = "awa";
+    static final String NODE_BEAN = "awa";
 
     private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 

@@ -21,9 +21,13 @@ import org.springframework.util.function.SingletonSupplier;
 @Conditional({IfEnabled.class, HttpConfiguration.IfPathIsSet.class})
 class HttpConfiguration {
 
-    private static final String PATH = "awa.http.path";
+    static final String PATH = "awa.http.path";
     private static final String ENABLED = "awa.http.enabled";
     private static final String SERVLET_API = "jakarta.servlet.http.HttpServlet";
+
+    static boolean isPathSet(Environment environment) {
+        return !environment.getProperty(PATH, "").isEmpty() && environment.getProperty(ENABLED, Boolean.class, true);
+    }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = SERVLET_API)
@@ -50,9 +54,7 @@ class HttpConfiguration {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            Environment environment = context.getEnvironment();
-            return !environment.getProperty(PATH, "").isEmpty()
-                    && environment.getProperty(ENABLED, Boolean.class, true);
+            return isPathSet(context.getEnvironment());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.arewealive.spring;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Matches unless {@code awa.enabled} is false. Unlike with {@code @ConditionalOnProperty}, a misspelled value does not turn the jobs off. */
@@ -11,8 +12,10 @@ final class IfEnabled implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        return Binder.get(context.getEnvironment())
-                .bind(PROPERTY, Boolean.class)
-                .orElse(true);
+        return isEnabled(context.getEnvironment());
+    }
+
+    static boolean isEnabled(Environment environment) {
+        return Binder.get(environment).bind(PROPERTY, Boolean.class).orElse(true);
     }
 }

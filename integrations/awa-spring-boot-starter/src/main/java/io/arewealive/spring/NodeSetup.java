@@ -53,8 +53,7 @@ final class NodeSetup {
 
     Awa start(Launch launch, List<AwaBuilderCustomizer> customizers, ApplicationStart application) {
         if (launch == Launch.TRAINING) {
-            settings.clear();
-            return builder(launch).start();
+            return startIdle();
         }
         // A customizer may rely on the database.
         AwaBuilder builder =
@@ -77,6 +76,12 @@ final class NodeSetup {
             LOG.info("AWA was started by a test, so this context forms its own cluster");
             return builder.first().start();
         }
+    }
+
+    /** Starts a node that ignores the settings, joins no cluster and does no work. */
+    Awa startIdle() {
+        settings.clear();
+        return builder(Launch.TRAINING).start();
     }
 
     /**
