@@ -22,6 +22,7 @@ final class SelectorWakeup {
                 reader.join();
             }
         }
+        System.out.println("no crash");
     }
 
     private static void select(Selector selector) {
