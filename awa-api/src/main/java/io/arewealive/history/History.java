@@ -10,8 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The availability of nodes, and the placement of packages and leaderships, as derived from the cluster's events. A state that no node
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
  * @param known the actual start: the first event that is still available, if that is later
  * @param until the end
  * @param unwatched the times without a leader, when nothing was observed
- * @param nodes the nodes of the table, ordered by name
+ * @param nodes the nodes of the table, ordered by name. The history of a node includes the deleted nodes that had its name
  * @param places packages, leaderships, services and checks
  */
 public record History(
@@ -104,11 +106,24 @@ public record History(
         blindSince.ifPresent(since -> add(new Span(since, until).within(window), unwatched));
         Map<String, List<Event>> byNode = events.stream()
                 .collect(Collectors.groupingBy(event -> event.details().getOrDefault("node", "")));
+        Set<String> current = nodes.stream().map(node -> node.id().toString()).collect(Collectors.toSet());
+        Map<String, List<Event>> deletedByName = events.stream()
+                .filter(event -> !current.contains(event.details().getOrDefault("node", "")))
+                .collect(Collectors.groupingBy(Event::subject));
         List<NodeHistory> histories = nodes.stream()
                 .map(node -> new NodeTimeline(node, window, unwatched)
-                        .of(byNode.getOrDefault(node.id().toString(), List.of())))
+                        .of(withPredecessors(
+                                byNode.getOrDefault(node.id().toString(), List.of()),
+                                deletedByName.getOrDefault(node.name(), List.of()))))
                 .toList();
         return new History(asked, known, until, unwatched, histories, List.of());
+    }
+
+    /** Puts the events of deleted nodes with the same name first. A renamed node does not inherit events from its own lifetime. */
+    private static List<Event> withPredecessors(List<Event> own, List<Event> ofName) {
+        long first = own.isEmpty() ? Long.MIN_VALUE : own.get(0).number();
+        return Stream.concat(ofName.stream().filter(event -> event.number() < first), own.stream())
+                .toList();
     }
 
     private static void add(Span span, List<Span> spans) {

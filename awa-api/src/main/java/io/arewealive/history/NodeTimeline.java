@@ -25,6 +25,9 @@ final class NodeTimeline {
     private Instant downSince;
     private String reason = "";
 
+    /** Whether the row was deleted, and the name has not been online since. */
+    private boolean isBetweenRows;
+
     NodeTimeline(NodeStatus node, Span window, List<Span> unwatched) {
         this.node = node;
         this.window = window;
@@ -34,7 +37,7 @@ final class NodeTimeline {
         this.downSince = window.from();
     }
 
-    /** @param events the events of this node */
+    /** @param events the events of this node, and of the deleted nodes that had its name */
     NodeHistory of(List<Event> events) {
         events.forEach(this::follow);
         end();
@@ -53,15 +56,41 @@ final class NodeTimeline {
     }
 
     private void follow(Event event) {
-        if (event.type() == EventType.TABLE_CHANGE
-                && "CREATE".equals(event.details().get("action"))) {
-            begin = event.time().isAfter(window.from()) ? event.time() : window.from();
-            at = begin;
-            state = UNKNOWN;
-            outages.clear();
-        } else if (event.type() == EventType.NODE_STATUS) {
+        if (event.type() == EventType.NODE_STATUS) {
             stateChanged(event);
+        } else if (event.type() == EventType.TABLE_CHANGE) {
+            String action = event.details().getOrDefault("action", "");
+            if (action.equals("DELETE")) {
+                deleted(event);
+            } else if (action.equals("CREATE") && !isBetweenRows) {
+                begin = event.time().isAfter(window.from()) ? event.time() : window.from();
+                at = begin;
+                state = UNKNOWN;
+                outages.clear();
+            }
         }
+    }
+
+    /** Until the name is online again, it counts as down after a lost instance, and otherwise as unknown. */
+    private void deleted(Event event) {
+        String turnover = event.details().getOrDefault("turnover", "");
+        if (turnover.equals("LOST")) {
+            state = state.isEmpty() ? ONLINE : state;
+            down(
+                    NodeState.OFFLINE.word(),
+                    EventTimes.detail(event, "away").orElse(event.time()),
+                    event.details().getOrDefault("reason", ""));
+        } else if (!turnover.isEmpty() && state.equals(NodeState.LEFT.word())) {
+            state = UNKNOWN; // a deployment or a scale-down, which is no outage
+            at = downSince;
+        } else if (!state.equals(UNKNOWN)) {
+            if (isDown(state)) {
+                outage(downSince, event.time(), true, reason);
+            }
+            at = state.isEmpty() ? at : event.time();
+            state = UNKNOWN;
+        }
+        isBetweenRows = true;
     }
 
     private void stateChanged(Event event) {
@@ -71,7 +100,7 @@ final class NodeTimeline {
         if (state.isEmpty()) {
             begins(from, away);
         }
-        if ("true".equals(event.details().get("stalled")) && !state.equals(UNKNOWN)) {
+        if ("true".equals(event.details().get("stalled")) && !state.equals(UNKNOWN) && !isBetweenRows) {
             outage(away, event.time(), true, event.details().getOrDefault("reason", ""));
             state = ONLINE;
             at = event.time();
@@ -99,6 +128,7 @@ final class NodeTimeline {
         }
         state = ONLINE;
         at = time;
+        isBetweenRows = false;
     }
 
     private void down(String to, Instant away, String why) {

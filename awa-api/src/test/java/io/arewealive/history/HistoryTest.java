@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryTest {
 
@@ -193,6 +195,50 @@ class HistoryTest {
         assertEquals(Duration.ZERO, history.unknown());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void outageOfLostInstanceLastsUntilItsNameIsOnlineAgain(boolean keepsId) {
+        NodeStatus earlier = keepsId ? db1 : db2;
+        changed(0, earlier, "unknown", "online", 0, "name", "db-1");
+        event(
+                110,
+                EventType.TABLE_CHANGE,
+                earlier,
+                Map.of(
+                        "name",
+                        "db-1",
+                        "action",
+                        "DELETE",
+                        "turnover",
+                        "LOST",
+                        "away",
+                        time(100).toString(),
+                        "reason",
+                        "unreachable"));
+        event(144, EventType.TABLE_CHANGE, db1, Map.of("action", "CREATE"));
+        changed(145, db1, "unknown", "online", 145);
+
+        NodeHistory history = of(1_000, db1);
+
+        assertEquals(List.of(new Outage(span(100, 145), true, "unreachable")), history.outages());
+        assertEquals(95.5, history.availability().orElseThrow(), 0.001);
+    }
+
+    @Test
+    void cleanRestartOfInstanceKeepsEarlierOutagesAndIsUnknown() {
+        changed(0, db2, "unknown", "online", 0, "name", "db-1");
+        changed(60, db2, "offline", "online", 50, "name", "db-1", "stalled", "true", "reason", "unreachable");
+        changed(200, db2, "online", "left", 200, "name", "db-1");
+        event(201, EventType.TABLE_CHANGE, db2, Map.of("name", "db-1", "action", "DELETE", "turnover", "LEFT"));
+        event(229, EventType.TABLE_CHANGE, db1, Map.of("action", "CREATE"));
+        changed(230, db1, "unknown", "online", 230);
+
+        NodeHistory history = of(1_000, db1);
+
+        assertEquals(List.of(new Outage(span(50, 60), true, "unreachable")), history.outages());
+        assertEquals(Duration.ofSeconds(30), history.unknown());
+    }
+
     private NodeHistory of(long until, NodeStatus node) {
         return History.of(START, time(until), events, List.of(node), Optional.empty())
                 .nodes()
@@ -220,7 +266,14 @@ class HistoryTest {
 
     private void add(long second, EventType type, Map<String, String> details) {
         events.add(new Event(
-                EventStream.CLUSTER, events.size() + 1L, time(second), type, Severity.INFO, "x", "x", details));
+                EventStream.CLUSTER,
+                events.size() + 1L,
+                time(second),
+                type,
+                Severity.INFO,
+                details.getOrDefault("name", "x"),
+                "x",
+                details));
     }
 
     private static Span span(long from, long to) {
