@@ -11,7 +11,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -72,7 +74,7 @@ final class EventCache {
             if (!isRepetition(event)) {
                 latest.addLast(event);
             }
-            if (FOR_AVAILABILITY.contains(event.type())) {
+            if (isForAvailability(event)) {
                 forAvailability.addLast(event);
             }
         }
@@ -84,6 +86,31 @@ final class EventCache {
             oldest = Optional.of(forAvailability.getFirst());
         }
         return true;
+    }
+
+    /** Includes the alerts of jobs, which tell since when a job has been failing. */
+    private static boolean isForAvailability(Event event) {
+        return FOR_AVAILABILITY.contains(event.type()) || isJobAlert(event);
+    }
+
+    private static boolean isJobAlert(Event event) {
+        return event.details().containsKey("job") && event.details().containsKey("alert");
+    }
+
+    /** Returns when the open alert of each job was raised, by the subject of its problem. */
+    Map<String, Instant> jobAlerts() {
+        Map<String, Instant> raised = new HashMap<>();
+        for (Event event : forAvailability) {
+            if (isJobAlert(event)) {
+                AlertDetails alert = AlertDetails.of(event).orElseThrow();
+                if (alert.endReason().isEmpty()) {
+                    raised.put(alert.subject(), event.time());
+                } else {
+                    raised.remove(alert.subject());
+                }
+            }
+        }
+        return Map.copyOf(raised);
     }
 
     /** Returns whether an alert only repeats an earlier cluster event. */
@@ -121,7 +148,7 @@ final class EventCache {
             if (latest.size() < LATEST && !isRepetition(event)) {
                 latest.addFirst(event);
             }
-            if (FOR_AVAILABILITY.contains(event.type())) {
+            if (isForAvailability(event)) {
                 forAvailability.addFirst(event);
             }
         }
@@ -137,7 +164,7 @@ final class EventCache {
     /** Returns the events for the availability in ascending order. The first one, of any type, marks the start of the known history. */
     List<Event> forAvailability() {
         List<Event> all = new ArrayList<>();
-        oldest.filter(event -> !FOR_AVAILABILITY.contains(event.type())).ifPresent(all::add);
+        oldest.filter(event -> !isForAvailability(event)).ifPresent(all::add);
         all.addAll(forAvailability);
         return all;
     }

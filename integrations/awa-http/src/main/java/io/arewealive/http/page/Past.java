@@ -15,10 +15,15 @@ import java.util.Optional;
  * @param events the latest events, the newest first
  * @param nodes the availability of each node
  * @param quorumLost when the reporting node lost its quorum; empty if it has one, or if the time is unknown
+ * @param jobAlerts when the open alert of each job was raised, by the subject of its problem
  */
-record Past(List<Event> events, Map<NodeId, NodeAvailability> nodes, Optional<Instant> quorumLost) {
+record Past(
+        List<Event> events,
+        Map<NodeId, NodeAvailability> nodes,
+        Optional<Instant> quorumLost,
+        Map<String, Instant> jobAlerts) {
 
-    static final Past UNKNOWN = new Past(List.of(), Map.of(), Optional.empty());
+    static final Past UNKNOWN = new Past(List.of(), Map.of(), Optional.empty(), Map.of());
 
     /**
      * The availability of one node.

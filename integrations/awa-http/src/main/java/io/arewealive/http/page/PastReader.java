@@ -78,7 +78,7 @@ final class PastReader {
         Optional<Instant> quorumLost = StoredEvents.lastLossOfQuorum(local);
         Optional<Instant> unobservedSince =
                 status.quorum() ? Optional.empty() : Optional.of(quorumLost.orElse(lastAgreed));
-        return new Past(events, availability(status, unobservedSince), quorumLost);
+        return new Past(events, availability(status, unobservedSince), quorumLost, cache.jobAlerts());
     }
 
     private static Stream<Event> newestFirst(List<Event> events) {

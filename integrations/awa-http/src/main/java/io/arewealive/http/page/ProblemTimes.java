@@ -22,9 +22,7 @@ final class ProblemTimes {
         status.nodes().stream()
                 .filter(node -> node.state() != NodeState.ONLINE)
                 .forEach(node -> bySubject.put(node.name(), node.since()));
-        status.failedRuns()
-                .forEach(job -> bySubject.put(
-                        SubjectKind.JOB.of(job.name()), job.ended().orElse(job.began())));
+        bySubject.putAll(past.jobAlerts()); // the last run is only the latest of the failures
         var sections = status.sections();
         sections.of(Section.PACKAGES)
                 .forEach(each ->

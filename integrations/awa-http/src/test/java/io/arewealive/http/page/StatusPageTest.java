@@ -18,6 +18,7 @@ import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,22 @@ class StatusPageTest {
         }
 
         assertEquals(expected, title(cluster, RUNNING));
+    }
+
+    @Test
+    void failingJobShowsTheTimeOfItsFirstFailure() {
+        var cluster = new ExampleCluster(3);
+        Instant first = cluster.now();
+        cluster.record(
+                EventType.DEGRADED,
+                Severity.WARNING,
+                "job report failed",
+                Map.of("job", "report", "alert", "7", "alert_subject", "schedule report"));
+        cluster.advance(Duration.ofSeconds(90)).add(new Problem(Severity.WARNING, "schedule report", "failed", ""));
+
+        assertContains(
+                visibleText(cluster),
+                "failed since " + first.toString().replace('T', ' ').replace("Z", " UTC"));
     }
 
     @Test
