@@ -48,6 +48,16 @@ class HealthBeanTest {
     }
 
     @Test
+    void summaryNamesMaintenance() throws Exception {
+        var window = new Problem(ProblemCode.MAINTENANCE, Severity.INFO, "cluster", "in maintenance", "wait");
+        awa.updateStatus(status -> status.with(status.nodes(), List.of(window)));
+
+        try (var beans = Beans.open(awa, server, 10, Thread::new)) {
+            assertEquals("1 of 1 nodes online, cluster in maintenance, no problems", read("HealthSummary"));
+        }
+    }
+
+    @Test
     void listsSubjectsBeforeTheyHaveAProblem() throws Exception {
         awa.updateStatus(Examples::addTo);
         try (var beans = Beans.open(awa, server, 10, Thread::new)) {

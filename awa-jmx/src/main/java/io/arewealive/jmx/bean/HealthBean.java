@@ -93,7 +93,7 @@ final class HealthBean {
 
     private static String summary(ClusterStatus status) {
         String nodes = status.summary().online() + " of " + status.summary().total() + " nodes online"
-                + (status.quorum() ? "" : ", no quorum");
+                + (status.quorum() ? "" : ", no quorum") + maintenance(status);
         List<Problem> problems = alarms(status).toList();
         if (problems.isEmpty()) {
             return nodes + (Health.of(status) == Health.OK ? ", no problems" : "");
@@ -103,6 +103,19 @@ final class HealthBean {
         return SEPARATORS
                 .matcher(nodes + ", " + count + worst.subject() + ": " + worst.message())
                 .replaceAll(" ");
+    }
+
+    /** Names what is in maintenance, because its problems do not count. */
+    private static String maintenance(ClusterStatus status) {
+        List<String> subjects = status.problems().stream()
+                .filter(problem -> problem.code() == ProblemCode.MAINTENANCE)
+                .map(Problem::subject)
+                .toList();
+        if (subjects.isEmpty()) {
+            return "";
+        }
+        String others = subjects.size() == 1 ? "" : " and " + (subjects.size() - 1) + " more";
+        return ", " + subjects.get(0) + others + " in maintenance";
     }
 
     private static Field<ClusterStatus> column(String name) {
