@@ -129,6 +129,22 @@ class AgreedTimesTest {
     }
 
     @Test
+    void lossWithoutQuorumKeepsItsTimeAfterTheElection() {
+        startThree();
+        cluster.kill(2);
+        cluster.kill(3);
+        awaitState(1, 3, NodeState.OFFLINE);
+        cluster.run(Duration.ofSeconds(40));
+        Instant lost = statusOf(1, 3).since();
+
+        cluster.boot(cluster.host(2));
+        cluster.run(Duration.ofSeconds(20));
+
+        assertTrue(cluster.host(1).snapshot().status().quorum());
+        assertEquals(lost, statusOf(1, 3).since());
+    }
+
+    @Test
     void onlineTimeRestartsAfterFullShutdown() {
         startThree();
         for (int node = 1; node <= 3; node++) {

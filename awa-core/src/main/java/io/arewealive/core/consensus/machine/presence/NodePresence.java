@@ -54,6 +54,7 @@ public final class NodePresence implements MachinePart {
     private final Set<NodeId> changedWithoutQuorum = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
     private Consumer<Transition> observationListener = transition -> {};
+    private long quorumSinceMillis = Long.MAX_VALUE;
     private long transitionCount;
     private long membershipChangeCount;
 
@@ -101,6 +102,11 @@ public final class NodePresence implements MachinePart {
     /** Returns whether the state of a node has changed here while there was no quorum to confirm that. */
     public boolean hasChangedWithoutQuorum(NodeId node) {
         return changedWithoutQuorum.contains(node);
+    }
+
+    /** Returns since when this node has had a quorum without interruption, by the wall clock; the largest value if it has none. */
+    public long quorumSinceMillis() {
+        return quorumSinceMillis;
     }
 
     /** Sets the listener for the state changes that this node observes itself. */
@@ -203,6 +209,9 @@ public final class NodePresence implements MachinePart {
     public void updateCaughtUp() {
         if (context.raft().quorum()) {
             changedWithoutQuorum.clear();
+            quorumSinceMillis = Math.min(quorumSinceMillis, context.wallMillis());
+        } else {
+            quorumSinceMillis = Long.MAX_VALUE;
         }
         if (context.member().isCaughtUp()) {
             if (context.raft().quorum()) {

@@ -31,6 +31,9 @@ import java.util.Set;
 /** Builds the cluster status as observed by this node. Called from the node's loop only. */
 public final class StatusBuilder {
 
+    /** Allows for the time in which the nodes learn of a new quorum, and for small clock offsets. */
+    private static final long ELECTION_MILLIS = 2_000;
+
     private final MachineContext context;
     private final Quorum quorum;
     private final StatusProblems problems;
@@ -174,7 +177,7 @@ public final class StatusBuilder {
                                         : r.clockOffsetAt(context.clock().now())))
                         .orElseGet(OptionalDouble::empty),
                 peer.filter(p -> p.lastHeartbeatMillis() > 0).map(p -> Instant.ofEpochMilli(p.lastHeartbeatMillis())),
-                since(id, state, peer.map(Peer::sinceMillis).orElse(startedMillis)),
+                sinceOfPeer(id, state, peer),
                 state == NodeState.ONLINE
                         ? optional(facts.map(f -> (f.uptimeMillis() + factsAgeMillis) / 1000))
                         : OptionalLong.empty(),
@@ -224,6 +227,19 @@ public final class StatusBuilder {
                 .filter(standing -> standing.state() == state && !mayDiffer)
                 .map(NodeCondition::sinceMillis)
                 .orElse(sawMillis));
+    }
+
+    /** Like {@link #since}, but prefers this node's own observation of a loss that the cluster could record only when it regained its quorum. */
+    private Instant sinceOfPeer(NodeId id, NodeState state, Optional<Peer> peer) {
+        long sawMillis = peer.map(Peer::sinceMillis).orElse(startedMillis);
+        Instant agreed = since(id, state, sawMillis);
+        long regainedMillis = presence.quorumSinceMillis();
+        boolean hasSeenLoss = state == NodeState.OFFLINE
+                && peer.filter(each -> each.state() == state && each.lastHeartbeatMillis() > 0)
+                        .isPresent();
+        boolean wasRecordedLate = sawMillis < regainedMillis - ELECTION_MILLIS
+                && agreed.toEpochMilli() >= regainedMillis - ELECTION_MILLIS;
+        return hasSeenLoss && wasRecordedLate ? Instant.ofEpochMilli(sawMillis) : agreed;
     }
 
     private String withFlapping(NodeId id, String reason) {
