@@ -73,7 +73,7 @@ public final class HostConnections implements Connections, AutoCloseable {
         this.source = source;
         this.options = options;
         this.hikari = HikariPool.typeFor(source);
-        this.waits = new PoolWaits(threads);
+        this.waits = new PoolWaits(threads, () -> derived.isPresent());
         this.requests = new RequestThreads(threads);
     }
 

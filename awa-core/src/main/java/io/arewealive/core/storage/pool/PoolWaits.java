@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Reports that AWA waits for the application's pool, which the state machine cannot tell from a database that is down. Thread-safe. */
@@ -32,6 +33,7 @@ final class PoolWaits {
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Threads threads;
+    private final BooleanSupplier isInspectable;
 
     // guarded by this
     private final List<Wait> waits = new ArrayList<>();
@@ -47,8 +49,10 @@ final class PoolWaits {
         T run() throws SQLException;
     }
 
-    PoolWaits(Threads threads) {
+    /** @param isInspectable whether AWA can tell an exhausted pool from an unreachable database */
+    PoolWaits(Threads threads, BooleanSupplier isInspectable) {
         this.threads = threads;
+        this.isInspectable = isInspectable;
         this.nextLogNanos = threads.nowNanos();
     }
 
@@ -101,15 +105,18 @@ final class PoolWaits {
                 || (warningNanos.isPresent() && now - warningNanos.getAsLong() < SHOWN_NANOS);
     }
 
-    /** A single short wait, as in a busy moment of the application, is only information. */
+    /**
+     * A single short wait, as in a busy moment of the application, is only information. So is a finished wait for a pool that AWA cannot
+     * inspect, because a network outage may have caused it.
+     */
     synchronized Optional<Problem> problem() {
         long now = threads.nowNanos();
-        return waits.stream()
-                .filter(wait -> now - wait.nanos() >= SLOW_NANOS)
-                .findFirst()
-                .or(() -> lastSlow.filter(ended -> now - ended.nanos() < SHOWN_NANOS))
+        Optional<Wait> current =
+                waits.stream().filter(wait -> now - wait.nanos() >= SLOW_NANOS).findFirst();
+        boolean isWarning = isWarning(now) && (current.isPresent() || isInspectable.getAsBoolean());
+        return current.or(() -> lastSlow.filter(ended -> now - ended.nanos() < SHOWN_NANOS))
                 .flatMap(wait -> wait.problem().get())
-                .map(each -> isWarning(now)
+                .map(each -> isWarning
                         ? each
                         : new Problem(each.code(), Severity.INFO, each.subject(), each.message(), each.remedy()));
     }

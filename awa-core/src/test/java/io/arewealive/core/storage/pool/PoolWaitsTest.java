@@ -10,6 +10,7 @@ import io.arewealive.status.Severity;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +20,8 @@ class PoolWaitsTest {
             new Problem(ProblemCode.POOL_EXHAUSTED, Severity.WARNING, "discovery", "AWA waits", "enlarge the pool");
 
     private final AtomicLong nanos = new AtomicLong();
-    private final PoolWaits waits = new PoolWaits(new Threads("a", nanos::get));
+    private boolean isInspectable = true;
+    private final PoolWaits waits = new PoolWaits(new Threads("a", nanos::get), () -> isInspectable);
 
     /** Each step is a wait of so many milliseconds or, with a minus sign, such a time without one. */
     @ParameterizedTest
@@ -47,6 +49,22 @@ class PoolWaitsTest {
 
         assertEquals(
                 expected, waits.problem().map(each -> Words.of(each.severity())).orElse(""));
+    }
+
+    @Test
+    void poolThatCannotBeInspectedIsAWarningOnlyDuringTheWait() throws SQLException {
+        isInspectable = false;
+        waitFor(0);
+
+        Optional<Problem> during = waits.measure(
+                () -> {
+                    nanos.addAndGet(45_000 * MILLI);
+                    return waits.problem();
+                },
+                () -> Optional.of(WAIT));
+
+        assertEquals(Optional.of(WAIT), during);
+        assertEquals(Optional.of(Severity.INFO), waits.problem().map(Problem::severity));
     }
 
     private void waitFor(long millis) throws SQLException {
