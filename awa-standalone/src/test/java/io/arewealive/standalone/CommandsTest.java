@@ -386,6 +386,19 @@ class CommandsTest {
 
         String node = awa.run("maintenance", "on", "db-2").out();
         assertTrue(node.matches("node db-2 is in maintenance until [-0-9]+T[:0-9]+Z\n"), node);
+        assertEquals("", awa.run("maintenance", "on", "db-2").err());
+        when(awa.servers.nodes.find("web-1"))
+                .thenReturn(Optional.of(new Node(
+                        new NodeId(new UUID(1, 3)),
+                        "web-1",
+                        "10.0.0.3",
+                        7800,
+                        Lifetime.EPHEMERAL,
+                        Votes.AUTO,
+                        false,
+                        true,
+                        false)));
+        assertTrue(awa.run("maintenance", "on", "web-1").err().contains("ends earlier if this instance restarts"));
         String cluster = awa.run("maintenance", "on", "--all").out();
         assertTrue(cluster.startsWith("the cluster is in maintenance until "), cluster);
         String json = awa.run("maintenance", "on", "db-2", "--json").out();

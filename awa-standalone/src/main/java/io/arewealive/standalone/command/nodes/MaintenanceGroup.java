@@ -4,6 +4,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.jmx.Server;
 import io.arewealive.maintenance.Maintenance;
+import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.standalone.cli.CommandFailed;
@@ -95,6 +96,15 @@ public final class MaintenanceGroup extends Group {
         String result(String subject) {
             return subject + " is in maintenance until " + expiry;
         }
+
+        @Override
+        protected void done(Server server, Outcome.Done done) {
+            super.done(server, done);
+            if (isEphemeral()) {
+                shell().say(
+                                "The window ends earlier if this instance restarts. To cover a deployment, use: awa maintenance on --all");
+            }
+        }
     }
 
     @Command(name = "off", description = "Turn maintenance off.")
@@ -137,6 +147,8 @@ public final class MaintenanceGroup extends Group {
         /** The target as the output names it; set when the target is looked up. */
         private String subject = "the cluster";
 
+        private boolean isEphemeral;
+
         TargetCommand(Shell shell) {
             super(shell);
         }
@@ -146,6 +158,11 @@ public final class MaintenanceGroup extends Group {
             if (all && node != null) {
                 throw usageError("a name and --all cannot be used together");
             }
+        }
+
+        /** Returns whether the target is a node whose row, and with it its window, is deleted when it stops. */
+        boolean isEphemeral() {
+            return isEphemeral;
         }
 
         /** Returns the sentence that reports the change. */
@@ -193,16 +210,19 @@ public final class MaintenanceGroup extends Group {
             if (node == null) {
                 ClusterStatus status = server.status();
                 subject = "node " + status.viewer();
+                isEphemeral = status.nodes().stream()
+                        .anyMatch(each -> each.id().equals(status.viewerId()) && each.lifetime() == Lifetime.EPHEMERAL);
                 return Optional.of(status.viewerId());
             }
             subject = "node " + node;
-            return Optional.of(server.nodes()
+            Node found = server.nodes()
                     .find(node)
-                    .map(Node::id)
                     .orElseThrow(() -> new CommandFailed(
                             Exit.FAILED,
                             "no node, package, service or instance is named \"" + node
-                                    + "\"; see awa node list, awa package status and awa services status")));
+                                    + "\"; see awa node list, awa package status and awa services status"));
+            isEphemeral = found.lifetime() == Lifetime.EPHEMERAL;
+            return Optional.of(found.id());
         }
     }
 }
