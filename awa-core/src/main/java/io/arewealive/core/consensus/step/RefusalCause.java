@@ -11,7 +11,9 @@ public enum RefusalCause {
     /** The peer belongs to a different cluster of the same name. */
     ANOTHER_CLUSTER("another cluster: "),
     /** Anything else; its text is only shown. */
-    OTHER("");
+    OTHER(""),
+    /** More connections were opened at once than this node accepts. */
+    BUSY("too many connections: ");
 
     private final String prefix;
 

@@ -38,9 +38,9 @@ public final class HandshakeErrors {
         reason(failure).ifPresent(reason -> listener.accept(address, reason));
     }
 
-    /** Reports a rejected connection. */
+    /** Reports a connection that was rejected because of a limit. */
     void rejected(String address, String why) {
-        listener.accept(address, why);
+        listener.accept(address, RefusalCause.BUSY.describe(why));
     }
 
     /** Returns whether a handshake failed because the peer uses TLS and this node does not. */

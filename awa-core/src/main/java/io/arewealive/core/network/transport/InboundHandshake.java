@@ -87,7 +87,7 @@ final class InboundHandshake {
         try {
             rules.executor().execute(() -> performHandshake(caller));
         } catch (RejectedExecutionException e) {
-            reject(caller, "too many unfinished handshakes");
+            reject(caller, "all threads for handshakes are in use");
         }
     }
 

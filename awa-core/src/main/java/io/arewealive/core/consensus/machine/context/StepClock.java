@@ -2,9 +2,12 @@ package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.step.Now;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** The time of the current step, and the pauses of this process. */
 public final class StepClock {
+    private static final long HANG_NANOS = Duration.ofSeconds(10).toNanos();
+
     /** For how long after its start a node reports no pauses. */
     public static final long STARTUP_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -13,6 +16,7 @@ public final class StepClock {
     private final long startedNanos;
     private Now now;
     private long totalDelayNanos;
+    private OptionalLong hangEndedNanos = OptionalLong.empty();
     private long worstPauseNanos;
     private long worstPauseAtNanos;
 
@@ -24,7 +28,15 @@ public final class StepClock {
     /** Begins a step. */
     public void advanceTo(Now next) {
         assert next.nanos() - now.nanos() >= 0 : "the monotonic clock goes back";
+        if (next.nanos() - now.nanos() >= HANG_NANOS) {
+            hangEndedNanos = OptionalLong.of(next.nanos());
+        }
         now = next;
+    }
+
+    /** Returns whether this process has just resumed after a hang. An idle node takes a step about once a second. */
+    public boolean hasJustResumed() {
+        return hangEndedNanos.isPresent() && now.nanos() - hangEndedNanos.getAsLong() < HANG_NANOS;
     }
 
     public Now now() {

@@ -75,6 +75,9 @@ public final class RefusedPeers {
                 return "two clusters have this name: rename one of them (awa.cluster), or stop the servers of"
                         + " the one that should not exist, and " + wording.name(StartRemedies.joinWithoutData());
             }
+            if (RefusalCause.of(why) == RefusalCause.BUSY) {
+                return "find out which program opens these connections, and block it if it is no node of this cluster";
+            }
             return isAboutKeys()
                     ? "give that node the cluster's cluster.p12, or identify the sender"
                     : "check which cluster and which version that process belongs to";

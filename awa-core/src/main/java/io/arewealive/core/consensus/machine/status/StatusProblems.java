@@ -18,6 +18,7 @@ import io.arewealive.core.consensus.state.Flapping;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.StartRemedies;
@@ -96,6 +97,9 @@ public final class StatusProblems {
 
     /** Records a refused message. Returns a line for the log if one is due. */
     public Optional<String> refused(String from, String why) {
+        if (RefusalCause.of(why) == RefusalCause.BUSY && context.clock().hasJustResumed()) {
+            return Optional.empty(); // the kernel has queued the attempts of healthy peers during the hang
+        }
         return refusedPeers.add(from, why, context.nanos());
     }
 
