@@ -6,10 +6,8 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
-import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
-import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -19,8 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reports on every node the leader tasks that do not stop or have failed on any of them. */
@@ -39,26 +35,20 @@ public final class LeaderTaskProblems {
             return List.of();
         }
         List<Problem> problems = new ArrayList<>();
-        Map<NodeId, SortedMap<String, Candidate>> failed = new HashMap<>();
+        Map<String, List<Candidate>> failed = new HashMap<>();
         LeadershipStates.of(records).leaderships().forEach((name, state) -> {
             state.held()
                     .filter(held -> held.holder().isStopOverdue() && !isReportedElsewhere.test(name))
                     .ifPresent(held -> problems.add(notStopped(name, held, wording)));
-            for (Candidate each : state.candidates()) {
-                if (!each.shownFailure().isEmpty()) {
-                    failed.computeIfAbsent(each.node(), unused -> new TreeMap<>())
-                            .put(name, each);
-                }
+            if (state.candidates().stream()
+                    .anyMatch(each -> !each.shownFailure().isEmpty())) {
+                failed.put(name, state.candidates());
             }
         });
-        if (failed.isEmpty()) {
-            return problems; // every read of the status comes here, and the node table may be large
-        }
-        for (NodeStatus node : status.nodes()) {
-            SortedMap<String, Candidate> tasks = failed.get(node.id());
-            if (tasks != null && node.state() == NodeState.ONLINE) {
-                problems.add(failed(node, tasks));
-            }
+        if (!failed.isEmpty()) { // every read of the status comes here, and the node table may be large
+            var failures = new TaskFailureProblems(status.nodes());
+            failed.forEach(failures::add);
+            problems.addAll(failures.problems());
         }
         return problems;
     }
@@ -101,21 +91,5 @@ public final class LeaderTaskProblems {
                 "wait, or take a thread dump and restart " + node
                         + "; to force the handover, at the risk of running the task twice: "
                         + wording.name(Remedies.revokeOwnLease(held.lease())));
-    }
-
-    private static Problem failed(NodeStatus node, SortedMap<String, Candidate> tasks) {
-        Map.Entry<String, Candidate> first = tasks.entrySet().iterator().next();
-        String others = tasks.size() == 1 ? "" : " and " + (tasks.size() - 1) + " more";
-        return new Problem(
-                ProblemCode.LEADER_TASK_FAILED,
-                Severity.WARNING,
-                node.name(),
-                (tasks.values().stream().anyMatch(Candidate::hasFailed)
-                                ? "it is offered fewer leaderships, because "
-                                : "")
-                        + "the task of " + first.getKey() + others + " failed there: "
-                        + first.getValue().shownFailure(),
-                "fix the cause shown in the log of " + node.name()
-                        + "; the task is retried with increasing backoff, or when that node restarts");
     }
 }

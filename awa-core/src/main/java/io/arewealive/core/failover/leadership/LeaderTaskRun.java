@@ -8,6 +8,7 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs a task while this node leads. A loss counts as handled only when the task has ended: a task that ignores its interruption prevents
@@ -25,6 +26,7 @@ final class LeaderTaskRun implements StoppableListener {
     private final LeaderTask task;
     private final Threads threads;
     private final Participation participation;
+    private final AtomicLong failureCount = new AtomicLong();
     private volatile Optional<Thread> running = Optional.empty();
     private boolean isLeader;
     private volatile Duration retryDelay = INITIAL_RETRY_DELAY;
@@ -86,33 +88,36 @@ final class LeaderTaskRun implements StoppableListener {
     }
 
     private void run(long token) {
+        long startNanos = threads.nowNanos();
         try {
-            runTask(token);
+            task.run(token);
             if (!hasLeadershipEnded()) {
                 checkReturn(token);
             }
             retryDelay = INITIAL_RETRY_DELAY;
         } catch (Throwable e) {
             if (!hasLeadershipEnded()) {
-                threads.failed("the task of " + name, "is restarted, here or on another node", e);
-                Duration now = retryDelay;
-                retryDelay = Backoff.next(now, MAX_RETRY_DELAY);
-                participation.taskFailed(describe(e), now);
+                failed(e, Duration.ofNanos(threads.nowNanos() - startNanos));
             } else if (!(e instanceof InterruptedException)) {
                 LOG.info("node={} the task of {} has stopped with {}", threads.node(), name, e.toString());
             }
         }
     }
 
-    /** An endless task never succeeds, so its failures count as over once it has worked for a while. */
-    private void runTask(long token) throws Exception {
-        long startNanos = threads.nowNanos();
-        try {
-            task.run(token);
-        } finally {
-            if (threads.nowNanos() - startNanos >= MAX_RETRY_DELAY.toNanos()) {
-                retryDelay = INITIAL_RETRY_DELAY;
-            }
+    /** An endless task never succeeds, so a run of a minute resets its backoff. */
+    private void failed(Throwable failure, Duration ranFor) {
+        Duration pause = ranFor.compareTo(MAX_RETRY_DELAY) >= 0 ? INITIAL_RETRY_DELAY : retryDelay;
+        retryDelay = Backoff.next(pause, MAX_RETRY_DELAY);
+        participation.taskFailed(describe(failure), ranFor, pause);
+        long times = failureCount.incrementAndGet();
+        if (pause.equals(INITIAL_RETRY_DELAY)
+                || Long.bitCount(times) == 1) { // the first of a series, and the 2nd, 4th, 8th, …
+            LOG.warn(
+                    "node={} the task of {} failed and is restarted, here or on another node; times so far: {}",
+                    threads.node(),
+                    name,
+                    times,
+                    failure);
         }
     }
 

@@ -320,8 +320,8 @@ public final class LeadershipController {
         submit(() -> leaderships.resign(name, pause, now()));
     }
 
-    void taskFailed(String name, String failure, Duration pause) {
-        submit(() -> leaderships.taskFailed(name, failure, pause, now()));
+    void taskFailed(String name, String failure, Duration ranFor, Duration pause) {
+        submit(() -> leaderships.taskFailed(name, failure, ranFor, pause, now()));
     }
 
     void setStopTimeout(Participation part, Duration time) {

@@ -42,6 +42,7 @@ final class LeadershipRecords {
                     .putIfSet("group", candidate.group())
                     .putIfSet("failure", candidate.failure())
                     .putIfSet("formerFailure", candidate.formerFailure())
+                    .putIfSet("failureSettled", candidate.isFailureSettled())
                     .putIfSet("hooks", candidate.hooks()),
             fields -> new Candidate(
                     fields.node("node"),
@@ -51,6 +52,7 @@ final class LeadershipRecords {
                     fields.text("group", ""),
                     fields.text("failure", ""),
                     fields.text("formerFailure", ""),
+                    fields.flag("failureSettled", false),
                     fields.texts("hooks")));
 
     private LeadershipRecords() {}

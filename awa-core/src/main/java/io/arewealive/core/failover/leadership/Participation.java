@@ -271,8 +271,8 @@ public final class Participation implements Leadership {
     }
 
     /** Releases the leadership, and does not claim it again for this time. */
-    void taskFailed(String failure, Duration pause) {
-        controller.taskFailed(name, failure, pause);
+    void taskFailed(String failure, Duration ranFor, Duration pause) {
+        controller.taskFailed(name, failure, ranFor, pause);
     }
 
     private void notifyListeners() {

@@ -24,6 +24,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import io.arewealive.testkit.Effort;
 import io.arewealive.testkit.Statuses;
 import java.time.Duration;
@@ -60,6 +61,7 @@ class BalancingGroupTest {
     private final TreeMap<Long, List<Runnable>> agenda = new TreeMap<>();
     private Random random = new Random(1);
     private int partitions = 64;
+    private Duration failsAfter = Duration.ofSeconds(5);
     private long nanos;
     private int elections;
     private int renewals;
@@ -308,6 +310,39 @@ class BalancingGroupTest {
         assertEquals(List.of(), problems(only));
     }
 
+    @Test
+    void tasksThatFailEverywhereAreOneWarningUntilTheyHaveWorkedForAMinute() {
+        partitions = 6;
+        Instance[] all = {start(), start(), start()};
+        Stream.of(all).forEach(each -> each.fails = name -> true);
+        run(60);
+        assertEquals(List.of(Severity.WARNING), severities(all));
+
+        Stream.of(all).forEach(each -> each.fails = name -> false);
+        run(50);
+        assertEquals(List.of(Severity.WARNING), severities(all));
+        run(30);
+        assertEquals(List.of(Severity.INFO), severities(all));
+    }
+
+    @Test
+    void taskThatFailsEveryFiveMinutesRemainsAWarning() {
+        partitions = 1;
+        failsAfter = Duration.ofMinutes(5);
+        Instance only = start();
+        only.fails = name -> true;
+        run(5 * 60 + 10);
+
+        for (int i = 0; i < 40; i++) {
+            assertEquals(List.of(Severity.WARNING), severities(only), "after " + i + " half minutes");
+            run(30);
+        }
+    }
+
+    private List<Severity> severities(Instance... online) {
+        return problems(online).stream().map(Problem::severity).toList();
+    }
+
     private List<Problem> problems(Instance... online) {
         List<NodeStatus> nodes = Stream.of(online)
                 .map(each -> NodeStatus.COLUMNS.with(
@@ -407,10 +442,11 @@ class BalancingGroupTest {
                 elections += before == null ? 1 : 0;
                 if (before == null && fails.test(lead.name())) {
                     at(
-                            Duration.ofSeconds(5),
+                            failsAfter,
                             () -> after(
                                     0,
-                                    () -> rules.taskFailed(lead.name(), "no license", Duration.ofSeconds(1), nanos)));
+                                    () -> rules.taskFailed(
+                                            lead.name(), "no license", failsAfter, Duration.ofSeconds(1), nanos)));
                 }
             } else if (decision instanceof Decision.Stop stop) {
                 healthyStops += fails.test(stop.name()) ? 0 : 1;

@@ -49,6 +49,6 @@ class IdleHooksTest {
     }
 
     private static Candidate candidate(NodeStatus node, List<String> hooks) {
-        return new Candidate(node.id(), node.name(), 0, true, "", "", "", hooks);
+        return new Candidate(node.id(), node.name(), 0, true, "", "", "", false, hooks);
     }
 }

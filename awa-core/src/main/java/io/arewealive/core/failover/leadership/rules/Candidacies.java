@@ -21,19 +21,28 @@ final class Candidacies {
     }
 
     /** Creates, updates or deletes a record. The write may wait for {@link #flush}. */
-    void update(LocalCandidate candidate, TaskFailures failures, ClusterSnapshot snapshot, long nowNanos) {
+    void update(
+            LocalCandidate candidate,
+            TaskFailures failures,
+            FailingTasks failing,
+            ClusterSnapshot snapshot,
+            long nowNanos) {
         if (!snapshot.complete() || !snapshot.quorum() || writing.contains(candidate.name())) {
             return;
         }
         Optional<Candidate> written = findRecord(candidate, snapshot);
+        String failure = failures.of(candidate);
+        String formerFailure = failures.formerOf(candidate);
+        boolean isShown = !failure.isEmpty() || !formerFailure.isEmpty();
         var wanted = new Candidate(
                 snapshot.self(),
                 snapshot.name(),
                 candidate.priority(),
                 candidate.hasWork(),
                 candidate.group(),
-                failures.of(candidate),
-                failures.formerOf(candidate),
+                failure,
+                formerFailure,
+                isShown && !failing.contains(candidate.name()),
                 candidate.hooks());
         if (candidate.isEntered() && !written.equals(Optional.of(wanted))) {
             writing.add(candidate.name());

@@ -14,6 +14,7 @@ import java.util.List;
  * @param group the balancing group that the node states for the leadership; empty for none
  * @param failure how its task has recently failed on the node; empty if it has not
  * @param formerFailure a failure that no longer affects elections, but is still shown; empty if there is none
+ * @param isFailureSettled whether the task has had time to fail again since the shown failure, and has not done so on this node
  * @param hooks the names of the hooks that start something when the node becomes the leader. They do not affect elections
  */
 public record Candidate(
@@ -24,6 +25,7 @@ public record Candidate(
         String group,
         String failure,
         String formerFailure,
+        boolean isFailureSettled,
         List<String> hooks) {
 
     /** Copies the list. */
@@ -40,7 +42,7 @@ public record Candidate(
             String group,
             String failure,
             String formerFailure) {
-        this(node, name, priority, hasWork, group, failure, formerFailure, List.of());
+        this(node, name, priority, hasWork, group, failure, formerFailure, false, List.of());
     }
 
     /** Returns whether its task has recently failed on the node. */

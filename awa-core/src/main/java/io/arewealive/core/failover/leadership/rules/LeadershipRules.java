@@ -70,6 +70,7 @@ public final class LeadershipRules {
     private final Candidacies candidacies = new Candidacies(writes);
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
     private final TaskFailures failures = new TaskFailures();
+    private final FailingTasks failing = new FailingTasks();
 
     /** The leases that this process has stopped using. Their records may become visible only afterwards. */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
@@ -175,11 +176,12 @@ public final class LeadershipRules {
     }
 
     /** Hands the leadership over like {@link #resign}, because its task has failed. */
-    public void taskFailed(String name, String failure, Duration pause, long nanos) {
+    public void taskFailed(String name, String failure, Duration ranFor, Duration pause, long nanos) {
         resign(name, pause, nanos);
         find(name, leadership -> leadership.stage() == Stage.HOLDING).ifPresent(leadership -> {
             leadership.resign(Resignation.TASK_FAILED);
             failures.add(leadership.candidate, failure, nanos);
+            failing.add(name, ranFor, pause, nanos);
         });
     }
 
@@ -258,7 +260,7 @@ public final class LeadershipRules {
      */
     public List<Decision> decide(ClusterSnapshot snapshot, long nanos, Instant wall) {
         nowNanos = nanos;
-        deadline = failures.forgetDue(nanos);
+        deadline = Math.min(failures.forgetDue(nanos), failing.forgetDue(nanos));
         quorum = snapshot.quorum();
         for (long number : writes.lost(nanos)) {
             written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
@@ -269,7 +271,7 @@ public final class LeadershipRules {
         updatePlan(free);
         List<HeldLeadership> due = new ArrayList<>();
         for (HeldLeadership leadership : List.copyOf(leaderships.values())) {
-            candidacies.update(leadership.candidate, failures, snapshot, nowNanos);
+            candidacies.update(leadership.candidate, failures, failing, snapshot, nowNanos);
             if (leaderships.size() <= FEW) {
                 candidacies.flush(nowNanos);
             }

@@ -126,7 +126,7 @@ class TenureTest {
                 Optional.of("it resigned"),
                 first(Decision.Release.class).last().orElseThrow().holder().end());
         lost.clear();
-        rules.taskFailed(TASK, "too late", Duration.ofHours(1), nanos);
+        rules.taskFailed(TASK, "too late", Duration.ZERO, Duration.ofHours(1), nanos);
         assertEquals("49 Release, 60 Claim, 60 Lead until 96", until(61));
         assertEquals(Optional.empty(), first(Decision.Release.class).last());
         assertFalse(state().candidates().get(0).hasFailed());
@@ -144,7 +144,7 @@ class TenureTest {
         until(3);
         switch (cause) {
             case "failure" -> {
-                rules.taskFailed(TASK, "broken", Duration.ZERO, nanos);
+                rules.taskFailed(TASK, "broken", Duration.ZERO, Duration.ZERO, nanos);
                 rules.resign(TASK, Duration.ZERO, nanos);
             }
             case "stop" -> rules.setExternalStop(TASK, () -> "", Duration.ofSeconds(9));

@@ -1,0 +1,43 @@
+package io.arewealive.core.failover.leadership.rules;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The leader tasks that have failed on this node so recently that they may fail again. A failure counts as settled when its successor, here or on
+ * another node, has had time to show that it works.
+ */
+final class FailingTasks {
+
+    private static final Duration MIN_PROOF = Duration.ofMinutes(1);
+
+    /** {@link TaskFailures} shows a failure for this time. A failure after a run of this length is a single event, not part of a series. */
+    private static final Duration LONG_RUN = Duration.ofMinutes(10);
+
+    private final Map<String, Long> settledAtNanos = new HashMap<>();
+
+    /**
+     * Records a failure. The next run must last half as long again as the failed run, so a task that fails every few minutes never settles.
+     *
+     * @param pause the backoff before this node competes again
+     */
+    void add(String name, Duration ranFor, Duration pause, long nowNanos) {
+        long proof = ranFor.compareTo(LONG_RUN) < 0 ? ranFor.toNanos() * 3 / 2 : 0;
+        settledAtNanos.put(name, nowNanos + pause.toNanos() + Math.max(MIN_PROOF.toNanos(), proof));
+    }
+
+    boolean contains(String name) {
+        return settledAtNanos.containsKey(name);
+    }
+
+    /** Forgets the failures that have settled. Returns when to call this again. */
+    long forgetDue(long nowNanos) {
+        settledAtNanos.values().removeIf(time -> nowNanos - time >= 0);
+        long deadline = Long.MAX_VALUE;
+        for (long time : settledAtNanos.values()) {
+            deadline = Math.min(deadline, time);
+        }
+        return deadline;
+    }
+}
