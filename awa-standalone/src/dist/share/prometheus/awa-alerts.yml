@@ -16,6 +16,12 @@ groups:
       # The codes that are only information, as during maintenance.
       - record: awa:problem:muted
         expr: count by (namespace, cluster, code) (awa:problem) unless on (namespace, cluster, code) awa:problem{severity!="info"}
+      # The clusters whose job problems are muted by a maintenance window.
+      - record: awa:jobs:muted
+        expr: >-
+          count by (namespace, cluster) (awa:problem{code="maintenance"})
+          and on (namespace, cluster) max_over_time(awa:problem{code=~"job-(failed|lost|overdue|hanging)",severity="info"}[10m])
+          unless on (namespace, cluster) awa:problem{code=~"job-(failed|lost|overdue|hanging)",severity!="info"}
       # The clusters that cannot tell what is wrong, for up to ten minutes after their last scrape. The last line of each alert about a cluster
       # keeps it firing meanwhile. keep_firing_for would need Prometheus 2.42, and would delay real recoveries.
       - record: awa:unknown
@@ -139,8 +145,10 @@ groups:
       - alert: AwaJobFailed
         expr: >-
           count by (namespace, cluster, name) (awa_job_failing == 1 and on (namespace, cluster, viewer, instance) awa_quorum == 1)
+          unless on (namespace, cluster) awa:jobs:muted
           or count by (namespace, cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (namespace, cluster, viewer) awa_quorum == 1)
           unless on (namespace, cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
+          unless on (namespace, cluster) awa:jobs:muted
           or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobFailed", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
@@ -151,7 +159,9 @@ groups:
       - alert: AwaJobUnstable
         expr: >-
           count by (namespace, cluster, name) (changes(awa_job_failing[10m]) >= 5)
+          unless on (namespace, cluster) awa:jobs:muted
           or on (namespace, cluster) count by (namespace, cluster) (changes(awa_jobs_failed[10m]) >= 5)
+          unless on (namespace, cluster) awa:jobs:muted
         labels:
           severity: warning
         annotations:
@@ -159,6 +169,7 @@ groups:
       - alert: AwaJobHanging
         expr: >-
           count by (namespace, cluster, name) (awa_job_state_info{state="hanging"})
+          unless on (namespace, cluster) awa:jobs:muted
           or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobHanging", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:
@@ -168,6 +179,7 @@ groups:
       - alert: AwaJobOverdue
         expr: >-
           count by (namespace, cluster, name) (awa_job_state_info{state="overdue"})
+          unless on (namespace, cluster) awa:jobs:muted
           or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobOverdue", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m
         labels:

@@ -125,6 +125,22 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="AwaJobFailed",name="report"}', value: 1}
+  - name: only a window for the whole cluster mutes a job
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="all",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_job_failing{cluster="all",viewer="a",name="report"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="all",viewer="a",code="job-failed",severity="info"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="all",viewer="a",code="maintenance",severity="info"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="one",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_job_failing{cluster="one",viewer="a",name="report"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="one",viewer="a",code="job-failed",severity="warning"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="one",viewer="a",code="maintenance",severity="info"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaJobFailed",cluster="one"}', value: 1}
   - name: the quorum is lost during maintenance
     interval: 1m
     input_series:

@@ -1,5 +1,6 @@
 package io.arewealive.status;
 
+import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.ScheduleStatus;
@@ -248,9 +249,14 @@ public record ClusterStatus(
 
     /** Returns the names of the jobs that have failed or were lost and have not succeeded since, unless they are paused or unregistered. */
     public Set<String> failingJobs() {
+        // Information stands for a first retry, or for a failure that a maintenance window mutes.
+        Set<String> retrying = jobs().stream()
+                .filter(job -> job.state() == JobState.RETRYING)
+                .map(job -> "schedule " + job.name())
+                .collect(Collectors.toSet());
         Set<String> subjects = problems.stream()
                 .filter(problem -> problem.code() == ProblemCode.JOB_FAILED || problem.code() == ProblemCode.JOB_LOST)
-                .filter(problem -> problem.severity() != Severity.INFO)
+                .filter(problem -> problem.severity() != Severity.INFO || !retrying.contains(problem.subject()))
                 .map(Problem::subject)
                 .collect(Collectors.toSet());
         return Stream.concat(

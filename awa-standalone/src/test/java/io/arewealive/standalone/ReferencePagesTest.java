@@ -114,6 +114,7 @@ class ReferencePagesTest {
         };
         String mute = switch (policy.mute()) {
             case NODE -> "node";
+            case CLUSTER -> "cluster";
             case PACKAGE -> "package";
             case CAUSE -> "cause";
             case NEVER -> "nothing";

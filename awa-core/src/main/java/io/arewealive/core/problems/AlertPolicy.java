@@ -59,7 +59,9 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
         PACKAGE,
         /** A known cause, which the status of the service, machine or check shows. Maintenance is one. */
         CAUSE,
-        NEVER
+        NEVER,
+        /** Only the maintenance of the whole cluster, because the other nodes take over the work of a single node. */
+        CLUSTER
     }
 
     /** Returns the policy of a code. */
@@ -68,10 +70,10 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
             case NODE_FLAPPING, INSTANCE_LOST ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NODE);
             case NODE_OFFLINE -> new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.NODE, EventFamily.NODE);
-            case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE, Mute.NEVER, EventFamily.JOB);
+            case JOB_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.NONE, Mute.CLUSTER, EventFamily.JOB);
             case JOB_LOST, JOB_OVERDUE, JOB_HANGING ->
-                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.JOB);
-            case JOB_UNREGISTERED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.JOB);
+                new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CLUSTER, EventFamily.JOB);
+            case JOB_UNREGISTERED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.CLUSTER, EventFamily.JOB);
             case PACKAGE_NOT_STOPPED, PACKAGE_BLOCKED, PACKAGE_RUNS_TWICE ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.PACKAGE);
             case PACKAGE_FAILED, PACKAGE_LINK_DOWN ->
@@ -88,7 +90,8 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
             case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED, KV_NEARLY_FULL ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NONE);
-            case LEADERSHIP_VACANT, PACKAGE_UNCONFIRMED, HANDLER_FAILED ->
+            case HANDLER_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.CLUSTER, EventFamily.NONE);
+            case LEADERSHIP_VACANT, PACKAGE_UNCONFIRMED ->
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.NONE);
             case TOO_FEW_INSTANCES, NODE_BEHIND, CLOCK_OFFSET, DETECTION_SLOWED, SERVICES_UNREACHABLE ->
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NODE, EventFamily.NONE);
@@ -100,7 +103,9 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.NODE, EventFamily.NONE);
             case PACKAGE_FILES_DIFFER ->
                 new AlertPolicy(Source.CLUSTER, Hold.DEPLOYMENT, Mute.PACKAGE, EventFamily.NONE);
-            case HOOK_NOT_RUNNING, LOCK_ORPHANED, CHECK_UNMATCHED ->
+            case HOOK_NOT_RUNNING, LOCK_ORPHANED ->
+                new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.CLUSTER, EventFamily.NONE);
+            case CHECK_UNMATCHED ->
                 new AlertPolicy(Source.CLUSTER, Hold.QUIET_DEPLOYMENT, Mute.NEVER, EventFamily.NONE);
             case MAINTENANCE, JOB_PAUSED, PACKAGE_NODE_LOST, PACKAGE_BOUND, PACKAGE_CHANGE_PENDING ->
                 new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NEVER, EventFamily.NONE);

@@ -57,6 +57,13 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
         return of(node.name(), List.of(node), List.of());
     }
 
+    /** Returns whether the problems include the notice of a maintenance window for the whole cluster. */
+    public static boolean hasClusterWindow(List<Problem> problems) {
+        return problems.stream()
+                .anyMatch(each ->
+                        each.code() == ProblemCode.MAINTENANCE && each.subject().equals(CLUSTER));
+    }
+
     /** Returns a problem that the viewer observes with the severity that counts. */
     public Problem apply(Problem problem) {
         AlertPolicy policy = AlertPolicy.of(problem.code());
@@ -65,6 +72,7 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
                 windows.contains(CLUSTER)
                         || nodes.contains(problem.subject())
                         || (policy.isOfNode() && nodes.contains(viewer));
+            case CLUSTER -> windows.contains(CLUSTER);
             case PACKAGE ->
                 SubjectKind.PACKAGE.nameIn(problem.subject()).isPresent() && windows.contains(problem.subject());
             case CAUSE, NEVER -> false;
@@ -74,7 +82,8 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
 
     /** The same for a problem on a node that its subject does not name, such as that of a package on one of its hosts. */
     public Problem apply(Problem problem, String node) {
-        boolean isMuted = nodes.contains(node) && AlertPolicy.of(problem.code()).mute() != AlertPolicy.Mute.NEVER;
+        AlertPolicy.Mute mute = AlertPolicy.of(problem.code()).mute();
+        boolean isMuted = nodes.contains(node) && mute != AlertPolicy.Mute.NEVER && mute != AlertPolicy.Mute.CLUSTER;
         return isMuted ? asInformation(problem) : apply(problem);
     }
 

@@ -22,12 +22,16 @@ class MutesTest {
         NODE_OFFLINE,       b,               a,          WARNING
         NODE_OFFLINE,       b,               cluster,    INFO
         TOO_FEW_INSTANCES,  instances,       cluster,    INFO
-        LEADER_TASK_FAILED, b,               b,          INFO
+        LEADER_TASK_FAILED, leadership x,    cluster,    INFO
         POOL_EXHAUSTED,     database,        a,          INFO
         POOL_EXHAUSTED,     database,        b,          WARNING
         HOOK_NOT_STOPPED,   driver vip,      a,          WARNING
         HOOK_NOT_STOPPED,   driver vip,      cluster,    WARNING
-        JOB_FAILED,         schedule report, cluster,    WARNING
+        JOB_FAILED,         schedule report, cluster,    INFO
+        JOB_FAILED,         schedule report, a,          WARNING
+        JOB_OVERDUE,        schedule report, cluster,    INFO
+        LOCK_ORPHANED,      lock import,     cluster,    INFO
+        RECORD_UNREADABLE,  schedule report, cluster,    WARNING
         PACKAGE_FAILED,     package db,      package db, INFO
         PACKAGE_FAILED,     package db,      package ip, WARNING
         PACKAGE_UNUSABLE,   package db,      a,          WARNING
@@ -43,7 +47,8 @@ class MutesTest {
     @EnumSource(ProblemCode.class)
     void problemOnANodeInMaintenanceIsMutedUnlessNothingMutesIt(ProblemCode code) {
         var mutes = new Mutes("a", Set.of("b"), Set.of("b"));
-        boolean isMuted = AlertPolicy.of(code).mute() != AlertPolicy.Mute.NEVER;
+        boolean isMuted = !Set.of(AlertPolicy.Mute.NEVER, AlertPolicy.Mute.CLUSTER)
+                .contains(AlertPolicy.of(code).mute());
 
         assertEquals(
                 isMuted ? Severity.INFO : Severity.WARNING,

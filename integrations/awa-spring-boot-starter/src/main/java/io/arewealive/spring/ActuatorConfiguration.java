@@ -16,8 +16,7 @@ import org.springframework.util.function.SingletonSupplier;
 @Configuration(proxyBeanMethods = false)
 class ActuatorConfiguration {
 
-    static final String HEALTH_ENABLED =
-            "${management.health.awa.enabled:${management.health.defaults.enabled:true}}";
+    static final String HEALTH_ENABLED = "${management.health.awa.enabled:${management.health.defaults.enabled:true}}";
 
     /** Off by default, because each indicator also counts for the health of the whole application. */
     static final String JOIN_ENABLED = "${management.health.awajoin.enabled:false}";

@@ -21,8 +21,8 @@ final class AotStartup implements BeanFactoryPostProcessor {
     private static final String SERVLET_BEAN = "awaStatusServlet";
 
     /** The beans that have the condition {@link IfEnabled}, apart from the node. */
-    private static final List<String> BEANS_OF_NODE =
-            List.of("awaTaskLifecycle", "awaChildContexts", "awaShutdownWait", "awaEndpoint", "awaMetrics", SERVLET_BEAN);
+    private static final List<String> BEANS_OF_NODE = List.of(
+            "awaTaskLifecycle", "awaChildContexts", "awaShutdownWait", "awaEndpoint", "awaMetrics", SERVLET_BEAN);
 
     private final List<String> switchedOn;
     private final List<String> ownBeans;

@@ -116,7 +116,9 @@ class AotIT {
         return new HostBuild(projects)
                 .project(springBoot + "-" + isEnabled)
                 .with("src/main/java/com/example/AotShop.java", HostBuild.source("AotShop.java"))
-                .with("src/main/resources/application.properties", """
+                .with(
+                        "src/main/resources/application.properties",
+                        """
                         server.address=127.0.0.1
                         management.endpoints.web.exposure.include=health,metrics,awa
                         management.endpoint.health.show-details=always
@@ -130,14 +132,15 @@ class AotIT {
     }
 
     private JavaProgram start(String build, String... settings) throws IOException {
-        List<String> arguments = new ArrayList<>(
-                List.of("-Dspring.aot.enabled=true", "-jar", String.valueOf(JARS.get(build)), "--server.port=" + httpPort));
+        List<String> arguments = new ArrayList<>(List.of(
+                "-Dspring.aot.enabled=true", "-jar", String.valueOf(JARS.get(build)), "--server.port=" + httpPort));
         arguments.addAll(List.of(settings));
         return new JavaProgram(home, arguments);
     }
 
     private HttpURLConnection request(String path) throws IOException {
-        return (HttpURLConnection) URI.create("http://127.0.0.1:" + httpPort + path).toURL().openConnection();
+        return (HttpURLConnection)
+                URI.create("http://127.0.0.1:" + httpPort + path).toURL().openConnection();
     }
 
     private String body(String path) throws IOException {

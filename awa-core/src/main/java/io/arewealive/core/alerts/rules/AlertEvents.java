@@ -77,11 +77,14 @@ public final class AlertEvents {
                 .map(JobStatus::state)
                 .findFirst()
                 .orElse(JobState.UNREGISTERED));
+        boolean isMuted =
+                alert.end().filter(end -> end.reason() == EndReason.MUTED).isPresent();
         return new ClusterEventDraft(
                 EventType.DEGRADED,
                 Severity.INFO,
                 alert.report().problem().subject(),
-                "job " + job + " no longer has a problem, and is " + state,
+                "job " + job + (isMuted ? " is muted by maintenance" : " no longer has a problem") + ", and is "
+                        + state,
                 details(alert, Optional.empty()).with(Map.of(JOB, job, "state", state, "over", "true")));
     }
 

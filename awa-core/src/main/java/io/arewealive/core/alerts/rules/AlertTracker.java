@@ -3,6 +3,7 @@ package io.arewealive.core.alerts.rules;
 import static io.arewealive.core.alerts.rules.AlertKey.SUMMARY;
 
 import io.arewealive.core.problems.AlertPolicy;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -165,7 +166,11 @@ public final class AlertTracker {
             long sinceNanos = absentSinceNanos.getOrDefault(key, now.nanos());
             absent.put(key, sinceNanos);
             if (isWarm && now.nanos() - sinceNanos >= settleTime(key, reported).toNanos()) {
-                ended.put(key, rest == null ? EndReason.ENDED : EndReason.ofInformation(rest.code()));
+                ended.put(
+                        key,
+                        rest == null
+                                ? EndReason.ENDED
+                                : EndReason.ofInformation(rest.code(), Mutes.hasClusterWindow(now.problems())));
             }
         }
         absentSinceNanos = absent;

@@ -27,11 +27,14 @@ public enum EndReason {
     }
 
     /** Returns the reason if only information with this code remains of a problem. */
-    static EndReason ofInformation(ProblemCode code) {
+    static EndReason ofInformation(ProblemCode code, boolean isClusterInMaintenance) {
+        if (isClusterInMaintenance && code != ProblemCode.JOB_PAUSED) {
+            return MUTED;
+        }
         return switch (code) {
             case JOB_PAUSED -> PAUSED;
             case JOB_UNREGISTERED -> REMOVED;
-            case JOB_FAILED -> ENDED;
+            case JOB_FAILED, LEADER_TASK_FAILED -> ENDED;
             default -> MUTED;
         };
     }

@@ -66,6 +66,24 @@ class AlertTrackerTest {
     }
 
     @Test
+    void jobThatFailsThroughoutAClusterWindowIsMutedAndAlertsAgain() {
+        Problem failed = problem(ProblemCode.JOB_FAILED, WARNING, "schedule a");
+        Problem muted = problem(ProblemCode.JOB_FAILED, INFO, "schedule a");
+
+        assertEquals(List.of("warning schedule a"), run(10, failed));
+        assertEquals(List.of("muted schedule a"), run(100, muted, problem(ProblemCode.MAINTENANCE, INFO, "cluster")));
+        assertEquals(List.of("warning schedule a"), run(10, failed));
+    }
+
+    @Test
+    void leaderTaskThatWorksAgainIsResolved() {
+        run(10, problem(ProblemCode.LEADER_TASK_FAILED, WARNING, "leadership a"));
+
+        assertEquals(
+                List.of("ended leadership a"), run(10, problem(ProblemCode.LEADER_TASK_FAILED, INFO, "leadership a")));
+    }
+
+    @Test
     void failuresOfWhatFlapsAreOneAlertUnlessOneLasts() {
         Problem flapping = problem(ProblemCode.SERVICE_FLAPPING, WARNING, "a");
         Problem down = problem(ProblemCode.SERVICE_DOWN, CRITICAL, "a");
