@@ -131,17 +131,20 @@ class AgreedTimesTest {
     @Test
     void lossWithoutQuorumKeepsItsTimeAfterTheElection() {
         startThree();
-        cluster.kill(2);
-        cluster.kill(3);
-        awaitState(1, 3, NodeState.OFFLINE);
+        int leader = cluster.leader();
+        int viewer = 1 + leader % 3;
+        int other = 1 + viewer % 3;
+        cluster.kill(leader);
+        cluster.kill(other);
+        awaitState(viewer, leader, NodeState.OFFLINE);
         cluster.run(Duration.ofSeconds(40));
-        Instant lost = statusOf(1, 3).since();
+        Instant lost = statusOf(viewer, leader).since();
 
-        cluster.boot(cluster.host(2));
+        cluster.boot(cluster.host(other));
         cluster.run(Duration.ofSeconds(20));
 
-        assertTrue(cluster.host(1).snapshot().status().quorum());
-        assertEquals(lost, statusOf(1, 3).since());
+        assertTrue(cluster.host(viewer).snapshot().status().quorum());
+        assertEquals(lost, statusOf(viewer, leader).since());
     }
 
     @Test
