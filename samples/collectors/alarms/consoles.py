@@ -114,14 +114,9 @@ class DocumentedNagios(Nagios):
         super().__init__(lab, "".join(manual.replace("shop", name).replace("check-awa", f"check-{name}") for name in clusters))
 
     def reports(self, cluster: str) -> list[str]:
-        """Lists the changes of hard states, about which Nagios notifies."""
-        reports: list[str] = []
-        for state, text in re.findall(rf"ALERT: awa-{cluster};(?:AWA;)?(\w+);HARD;\d+;(.*)", self.log()):
-            if state not in ("OK", "UP"):
-                reports.append(text)
-            elif reports:
-                reports.append(RECOVERY)
-        return reports
+        """Lists the notifications that Nagios has sent to its default contact."""
+        sent = re.findall(rf"NOTIFICATION: nagiosadmin;awa-{cluster};(?:AWA;)?(\w+);notify-[\w-]+;(.*)", self.log())
+        return [RECOVERY if state in ("OK", "UP") else text for state, text in sent]
 
 
 class Prometheus:

@@ -56,12 +56,23 @@ class Application:
         while time.monotonic() < end:
             assert matches(), (self.name, self.reports())
 
+    def expect_in_nagios(self, *texts: str) -> None:
+        """Waits until Nagios has sent exactly these notifications."""
+        def matches() -> bool:
+            sent = nagios.reports(self.name)
+            return len(sent) == len(texts) and all(map(str.__contains__, sent, texts))
+
+        wait(f"{self.name} in Nagios: {texts}", matches, state=lambda: nagios.reports(self.name))
+
 
 def crash(application: Application) -> None:
     application.remove(0).kill()
     application.expect("instance-lost", hold=60)
     application.add()
     application.expect("instance-lost", RECOVERY, hold=60)
+    for process in application.instances.values():
+        process.kill()
+    application.expect_in_nagios("instance-lost", RECOVERY, "cannot query any server")
 
 
 def job(application: Application) -> None:
@@ -69,6 +80,13 @@ def job(application: Application) -> None:
     application.expect("report", hold=90)
     marker.unlink()
     application.expect("report", RECOVERY)
+    # With flap detection, Nagios would be silent by the third failure.
+    marker.touch()
+    application.expect_in_nagios("report", RECOVERY, "report")
+    marker.unlink()
+    application.expect_in_nagios("report", RECOVERY, "report", RECOVERY)
+    marker.touch()
+    application.expect_in_nagios("report", RECOVERY, "report", RECOVERY, "report")
 
 
 def outage(application: Application) -> None:

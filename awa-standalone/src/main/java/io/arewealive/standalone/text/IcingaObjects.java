@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 /** Writes {@link NagiosObjects} in the syntax of Icinga 2. */
 record IcingaObjects(NagiosObjects objects) {
 
+    /** The default notification rules apply only to hosts that have this variable, and to the services of these hosts. */
+    private static final String HOST_CONTACTS = "  vars.notification[\"mail\"] = { groups = [ \"icingaadmins\" ] }";
+
     List<String> lines() {
         List<String> lines = new ArrayList<>(List.of(
                 "// The cluster " + objects.cluster() + ", by awa nagios config --icinga.",
@@ -45,6 +48,7 @@ record IcingaObjects(NagiosObjects objects) {
                         "  " + (NagiosObjects.isV6(node) ? "address6" : "address") + " = \"" + node.host() + "\"",
                         "  vars.awa_hosts = \"" + objects.hosts() + "\"",
                         "  vars.awa_node = \"" + node.name() + "\"",
+                        HOST_CONTACTS,
                         "  check_interval = 1m",
                         "  retry_interval = 30s",
                         "}")));
@@ -52,6 +56,7 @@ record IcingaObjects(NagiosObjects objects) {
                 "object Host \"" + objects.clusterHost() + "\" {",
                 "  check_command = \"" + objects.command() + "-answers\"",
                 "  vars.awa_hosts = \"" + objects.hosts() + "\"",
+                HOST_CONTACTS,
                 "  check_interval = 30s", // so that it fails before the hosts that depend on it reach a hard state
                 "  retry_interval = 30s",
                 "}",

@@ -25,6 +25,12 @@ import java.util.stream.Collectors;
  */
 public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectCheck> checks, String hosts) {
 
+    /** The default template {@code generic-host} has no contact. The plus sign keeps any groups that a user has added to the template. */
+    private static final String HOST_CONTACTS = "    contact_groups +admins";
+
+    /** Nagios sends no problem notifications for a flapping object, and two job failures are enough to make an object flap. */
+    private static final String NO_FLAP_DETECTION = "    flap_detection_enabled 0";
+
     private static final int DEFAULT_AGENT_COUNT = 3;
     private static final Pattern AGENT = Pattern.compile("(?:\\[(?<address>[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*(?:%[^]]+)?)]"
             + "|(?<name>[^:\\[\\]]+))(?::(?<port>\\d{1,5}))?");
@@ -115,10 +121,12 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
                 "    address        " + node.host(),
                 "    check_command  " + command() + "!" + hosts + "!--node " + node.name(),
                 "    parents        " + clusterHost(),
-                "    notification_options d,r,f",
+                "    notification_options d,r",
                 "    check_interval 1",
                 "    retry_interval 1",
                 "    max_check_attempts 2",
+                HOST_CONTACTS,
+                NO_FLAP_DETECTION,
                 "}")));
         lines.addAll(List.of(
                 "define host {",
@@ -129,6 +137,8 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
                 "    check_interval 1",
                 "    retry_interval 1",
                 "    max_check_attempts 2",
+                HOST_CONTACTS,
+                NO_FLAP_DETECTION,
                 "}",
                 "define service {",
                 "    use                 generic-service",
@@ -138,6 +148,7 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
                 "    check_interval      1",
                 "    retry_interval      1",
                 "    max_check_attempts  2",
+                NO_FLAP_DETECTION,
                 "}"));
         checks.forEach(check -> lines.addAll(nagiosService(check)));
         return lines;
@@ -162,10 +173,11 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
                 "    host_name           " + clusterHost(),
                 "    service_description " + check.description(),
                 "    check_command       " + command() + "!" + hosts + "!--" + check.description() + " --dependent",
-                "    notification_options w,c,r,f",
+                "    notification_options w,c,r",
                 "    check_interval      1",
                 "    retry_interval      1",
                 "    max_check_attempts  2",
+                NO_FLAP_DETECTION,
                 "}");
     }
 

@@ -57,10 +57,12 @@ class NagiosObjectsTest {
                     address        db-1.example.com
                     check_command  awa-orders!db-1:1161,db-2:1161!--node db-1
                     parents        awa-orders
-                    notification_options d,r,f
+                    notification_options d,r
                     check_interval 1
                     retry_interval 1
                     max_check_attempts 2
+                    contact_groups +admins
+                    flap_detection_enabled 0
                 }
                 define host {
                     use            generic-host
@@ -70,6 +72,8 @@ class NagiosObjectsTest {
                     check_interval 1
                     retry_interval 1
                     max_check_attempts 2
+                    contact_groups +admins
+                    flap_detection_enabled 0
                 }
                 define service {
                     use                 generic-service
@@ -79,6 +83,7 @@ class NagiosObjectsTest {
                     check_interval      1
                     retry_interval      1
                     max_check_attempts  2
+                    flap_detection_enabled 0
                 }""", String.join("\n", ONE.nagios()));
     }
 
@@ -118,12 +123,14 @@ class NagiosObjectsTest {
                   address = "db-1.example.com"
                   vars.awa_hosts = "db-1:1161,db-2:1161"
                   vars.awa_node = "db-1"
+                  vars.notification["mail"] = { groups = [ "icingaadmins" ] }
                   check_interval = 1m
                   retry_interval = 30s
                 }
                 object Host "awa-orders" {
                   check_command = "awa-orders-answers"
                   vars.awa_hosts = "db-1:1161,db-2:1161"
+                  vars.notification["mail"] = { groups = [ "icingaadmins" ] }
                   check_interval = 30s
                   retry_interval = 30s
                 }
@@ -165,6 +172,17 @@ class NagiosObjectsTest {
                 .collect(Collectors.joining(","));
         assertTrue(own.startsWith("package:db,service:shop,job:report-0,") && own.length() <= 6_000, own);
         assertTrue(lines.contains("    check_command       awa-orders!db-1!--except " + own));
+    }
+
+    @Test
+    void disablesFlapDetectionForEveryHostAndService() {
+        ClusterStatus status = Examples.addTo(cluster(List.of(node("db-1", NodeState.ONLINE, ""))));
+
+        List<String> lines = NagiosObjects.of(status, List.of("db-1")).nagios();
+
+        assertEquals(
+                lines.stream().filter(line -> line.contains(" generic-")).count(),
+                lines.stream().filter("    flap_detection_enabled 0"::equals).count());
     }
 
     @Test
