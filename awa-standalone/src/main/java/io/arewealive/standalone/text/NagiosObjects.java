@@ -111,8 +111,7 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
                 "# The cluster " + cluster + ", by awa nagios config.",
                 "define command {",
                 "    command_name  " + command(),
-                "    command_line  /usr/lib/nagios/plugins/check_awa --conf /etc/awa-snmp --cluster " + cluster
-                        + " -H $ARG1$ $ARG2$",
+                "    command_line  $USER1$/check_awa --conf /etc/awa-snmp --cluster " + cluster + " -H $ARG1$ $ARG2$",
                 "}"));
         nodes.forEach(node -> lines.addAll(List.of(
                 "define host {",

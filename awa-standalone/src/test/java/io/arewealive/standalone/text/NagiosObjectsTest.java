@@ -49,7 +49,7 @@ class NagiosObjectsTest {
                 # The cluster orders, by awa nagios config.
                 define command {
                     command_name  awa-orders
-                    command_line  /usr/lib/nagios/plugins/check_awa --conf /etc/awa-snmp --cluster orders -H $ARG1$ $ARG2$
+                    command_line  $USER1$/check_awa --conf /etc/awa-snmp --cluster orders -H $ARG1$ $ARG2$
                 }
                 define host {
                     use            generic-host
