@@ -6,6 +6,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 
 /** Relays datagrams between a sender and a receiver on this machine, and counts those of the sender. */
 final class Relay implements AutoCloseable {
@@ -19,11 +20,18 @@ final class Relay implements AutoCloseable {
     private volatile SocketAddress sender = back.getLocalSocketAddress(); // until the first datagram arrives
 
     Relay(int receiver) throws IOException {
+        this(receiver, number -> false);
+    }
+
+    /** Creates a relay that drops some of the sender's datagrams, which are numbered from 1. */
+    Relay(int receiver, IntPredicate isLost) throws IOException {
         this.receiver = receiver;
         start(() -> {
             DatagramPacket packet = next(front);
             sender = packet.getSocketAddress();
-            sent.incrementAndGet();
+            if (isLost.test(sent.incrementAndGet())) {
+                return;
+            }
             packet.setSocketAddress(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), this.receiver));
             back.send(packet);
         });
