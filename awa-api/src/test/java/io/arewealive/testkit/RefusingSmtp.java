@@ -23,6 +23,8 @@ public final class RefusingSmtp implements AutoCloseable {
     private final Map<String, String> replies = new ConcurrentHashMap<>();
     private final List<String> texts = new CopyOnWriteArrayList<>();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
+    private final List<String> greetings = new CopyOnWriteArrayList<>();
+    private volatile boolean resetsAtQuit;
 
     public RefusingSmtp(String accepted) throws IOException {
         setReply(accepted, "250 ok");
@@ -49,6 +51,16 @@ public final class RefusingSmtp implements AutoCloseable {
     /** The headers and the body of each accepted mail. */
     public List<String> texts() {
         return texts;
+    }
+
+    /** The host name in each greeting of a client. */
+    public List<String> greetings() {
+        return greetings;
+    }
+
+    /** Makes the server reset the connection instead of replying to {@code QUIT}. */
+    public void resetAtQuit() {
+        resetsAtQuit = true;
     }
 
     private void serve() {
@@ -81,8 +93,15 @@ public final class RefusingSmtp implements AutoCloseable {
                 }
                 reply(out, answer);
             } else if (line.equals("QUIT")) {
-                reply(out, "221 bye");
+                if (resetsAtQuit) {
+                    client.setSoLinger(true, 0);
+                } else {
+                    reply(out, "221 bye");
+                }
                 return;
+            } else if (line.startsWith("EHLO ")) {
+                greetings.add(line.substring("EHLO ".length()));
+                reply(out, "250 ok");
             } else {
                 reply(out, "250 ok");
             }

@@ -43,7 +43,6 @@ record MailServer(Session session, String user, String password, Duration timeou
         }
         Duration timeout = settings.find("timeout").map(Units::duration).orElse(DEFAULT_TIMEOUT);
         var properties = new Properties();
-        properties.setProperty("mail.transport.protocol", "smtp");
         UrlHost host = UrlHost.of(url).orElseThrow(() -> new IllegalArgumentException("the url contains no host"));
         properties.setProperty("mail.smtp.host", host.name());
         properties.setProperty("mail.smtp.port", Integer.toString(port(host, isTls, !user.isEmpty())));
@@ -89,7 +88,7 @@ record MailServer(Session session, String user, String password, Duration timeou
     }
 
     Transport connect() throws MessagingException {
-        Transport transport = session.getTransport();
+        Transport transport = new SmtpConnection(session);
         if (user.isEmpty()) {
             transport.connect();
         } else {
