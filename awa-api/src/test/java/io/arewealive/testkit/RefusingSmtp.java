@@ -24,6 +24,7 @@ public final class RefusingSmtp implements AutoCloseable {
     private final List<String> texts = new CopyOnWriteArrayList<>();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
     private final List<String> greetings = new CopyOnWriteArrayList<>();
+    private final List<String> blockedWords = new CopyOnWriteArrayList<>();
     private volatile boolean resetsAtQuit;
 
     public RefusingSmtp(String accepted) throws IOException {
@@ -43,7 +44,7 @@ public final class RefusingSmtp implements AutoCloseable {
         return delivered;
     }
 
-    /** Sets the reply for a recipient, or with {@code DATA} for the message. */
+    /** Sets the reply for a recipient, with {@code MAIL} for the sender, or with {@code DATA} for the message. */
     public void setReply(String recipient, String reply) {
         replies.put(recipient, reply);
     }
@@ -51,6 +52,11 @@ public final class RefusingSmtp implements AutoCloseable {
     /** The headers and the body of each accepted mail. */
     public List<String> texts() {
         return texts;
+    }
+
+    /** Makes the server reject each message that contains this word, as a content filter does. */
+    public void block(String word) {
+        blockedWords.add(word);
     }
 
     /** The host name in each greeting of a client. */
@@ -86,8 +92,10 @@ public final class RefusingSmtp implements AutoCloseable {
                 reply(out, answer);
             } else if (line.equals("DATA")) {
                 reply(out, "354 continue");
-                texts.add(in.lines().takeWhile(each -> !each.equals(".")).collect(Collectors.joining("\r\n")));
-                String answer = replies.getOrDefault("DATA", "250 taken");
+                String text = in.lines().takeWhile(each -> !each.equals(".")).collect(Collectors.joining("\r\n"));
+                texts.add(text);
+                boolean isBlocked = blockedWords.stream().anyMatch(text::contains);
+                String answer = isBlocked ? "554 5.7.1 content rejected" : replies.getOrDefault("DATA", "250 taken");
                 if (answer.startsWith("250")) {
                     delivered.add(recipients.toString());
                 }
@@ -99,6 +107,8 @@ public final class RefusingSmtp implements AutoCloseable {
                     reply(out, "221 bye");
                 }
                 return;
+            } else if (line.startsWith("MAIL")) {
+                reply(out, replies.getOrDefault("MAIL", "250 ok"));
             } else if (line.startsWith("EHLO ")) {
                 greetings.add(line.substring("EHLO ".length()));
                 reply(out, "250 ok");

@@ -17,14 +17,18 @@ import java.util.Date;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.util.MailConnectException;
 
 /** Sends emails to fixed recipients. Needs the optional dependency Angus Mail. Thread-safe. */
 public final class Mailer {
     private static final int PERMANENT_FAILURE = 500;
+    private static final Set<Integer> LOGIN_FAILURES = Set.of(530, 534, 535, 538);
+    private static final String END_OF_BODY = ".";
 
     private final MailServer server;
     private final Address from;
@@ -84,6 +88,15 @@ public final class Mailer {
 
     public static boolean isConnectFailure(MessagingException failure) {
         return failure instanceof MailConnectException;
+    }
+
+    /** Returns true if the server has read the body and rejected it permanently. A refused login, sender or recipient does not count. */
+    public static boolean isContentRejected(MessagingException failure) {
+        return chain(failure)
+                .anyMatch(each -> each instanceof SMTPSendFailedException reply
+                        && END_OF_BODY.equals(reply.getCommand())
+                        && reply.getReturnCode() >= PERMANENT_FAILURE
+                        && !LOGIN_FAILURES.contains(reply.getReturnCode()));
     }
 
     /** Connects to the server without sending anything. */

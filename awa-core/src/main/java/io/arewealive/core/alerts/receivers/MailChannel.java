@@ -37,6 +37,10 @@ final class MailChannel implements Channel {
 
     @Override
     public SendResult send(Message message) {
+        return SummaryFallback.send(message, this::sendOnce);
+    }
+
+    private SendResult sendOnce(Message message) {
         var mail = new Mail(
                 mailId(message, message.state()),
                 message.reason().map(any -> mailId(message, "raised")),
@@ -51,6 +55,9 @@ final class MailChannel implements Channel {
             return SendResult.failed(rejection.message())
                     .withRetryAfter(rejection.isFinal() && hasOtherRecipients ? UNKNOWN_ADDRESS_PAUSE : Duration.ZERO);
         } catch (MessagingException e) {
+            if (Mailer.isContentRejected(e)) {
+                return new SendResult(SendResult.Status.REJECTED, FailureText.firstLine(e));
+            }
             boolean isInterrupted = e.getCause() instanceof IOException && !Mailer.isConnectFailure(e);
             return new SendResult(
                     isInterrupted ? SendResult.Status.UNCONFIRMED : SendResult.Status.FAILED, FailureText.firstLine(e));

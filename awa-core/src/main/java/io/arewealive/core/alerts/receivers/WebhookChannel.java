@@ -21,11 +21,7 @@ record WebhookChannel(HttpSender http, Function<Message, String> body) implement
 
     @Override
     public SendResult send(Message message) {
-        SendResult result = http.post(body.apply(message));
-        if (result.status() == SendResult.Status.REJECTED && message.summary().isPresent()) {
-            return http.post(body.apply(message.withoutTexts())); // it may quote the text that was rejected before
-        }
-        return result;
+        return SummaryFallback.send(message, each -> http.post(body.apply(each)));
     }
 
     @Override

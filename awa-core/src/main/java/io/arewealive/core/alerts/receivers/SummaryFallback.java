@@ -1,0 +1,18 @@
+package io.arewealive.core.alerts.receivers;
+
+import io.arewealive.core.alerts.rules.SendResult;
+import java.util.function.Function;
+
+/** Repeats a rejected summary without the texts of its alerts, because the summary may quote a text that the receiver rejected before. */
+final class SummaryFallback {
+
+    private SummaryFallback() {}
+
+    static SendResult send(Message message, Function<Message, SendResult> sender) {
+        SendResult result = sender.apply(message);
+        if (result.status() == SendResult.Status.REJECTED && message.summary().isPresent()) {
+            return sender.apply(message.withoutTexts());
+        }
+        return result;
+    }
+}
