@@ -29,7 +29,8 @@ final class HttpSender {
 
     HttpSender(ReceiverSettings settings, InstantSource clock, UnaryOperator<String> masking) {
         // The validation of the settings has already warned about ignored ones.
-        this.webhook = new Webhook(new WebhookAccess(settings, clock, (setting, why) -> {}), masking);
+        var access = new WebhookAccess(DiscordUrl.withConfirmation(settings), clock, (setting, why) -> {});
+        this.webhook = new Webhook(access, masking);
         this.timeout = settings.find("timeout").map(Units::duration).orElse(DEFAULT_TIMEOUT);
     }
 
