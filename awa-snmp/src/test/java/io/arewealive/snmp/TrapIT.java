@@ -2,6 +2,7 @@ package io.arewealive.snmp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -416,6 +417,32 @@ class TrapIT {
 
             await("STRING: web-3!");
         }
+    }
+
+    @Test
+    void documentedReceiverHearsANodeThatReturnsWithAnEmptyDisk() throws Exception {
+        String section = "Notifications: traps and informs";
+        receive(port, "traps", SnmpPage.netSnmpConfig(section));
+        List<String> engineIds = new ArrayList<>();
+        for (String lost : List.of("web-2", "web-3")) {
+            Path disk = Files.createTempDirectory(directory, "disk");
+            ExampleNode node = SnmpPage.configure(ExampleNode.threeNodes(), section)
+                    .with("awa.snmp.port", Integer.toString(UdpPorts.free()))
+                    .with("awa.snmp.trap.nms.target", "127.0.0.1:" + port)
+                    .withUser("monitor", "look-at-me", "and-not-at-this");
+            node.directory = Optional.of(disk);
+            try (var agent = new SnmpExtension().open(node)) {
+                Map<String, String> details = Map.of("from", "online", "to", "offline", "reason", "process ended");
+                node.emit(EventStream.CLUSTER, EventType.NODE_STATUS, Severity.CRITICAL, lost, details);
+
+                await("STRING: " + lost + "!");
+            }
+            Files.readAllLines(disk.resolve("snmp-engine")).stream()
+                    .filter(line -> line.startsWith("engine-id="))
+                    .forEach(engineIds::add);
+        }
+
+        assertNotEquals(engineIds.get(0), engineIds.get(1));
     }
 
     @ParameterizedTest
