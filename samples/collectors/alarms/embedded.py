@@ -6,7 +6,7 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from consoles import RECOVERY, DocumentedNagios, Prometheus, Zabbix
+from consoles import RECOVERY, TEMPLATES, DocumentedNagios, Prometheus, Zabbix
 from lab import Lab, Postgres, wait
 
 # Longer than the slowest console needs for an alarm.
@@ -56,6 +56,14 @@ class Application:
         while time.monotonic() < end:
             assert matches(), (self.name, self.reports())
 
+    def expect_on_dashboards(self, values: dict[str, str]) -> None:
+        """Waits until the items with these keys have these values in both Zabbix templates."""
+        def shown() -> list[dict[str, str]]:
+            return [{item["key_"]: item["lastvalue"] for item in zabbix.items(self.name, kind, "awa.") if item["key_"] in values}
+                    for kind in TEMPLATES]
+
+        wait(f"{self.name} on the dashboards: {values}", lambda: all(each == values for each in shown()), state=shown)
+
     def expect_in_nagios(self, *texts: str) -> None:
         """Waits until Nagios has sent exactly these notifications."""
         def matches() -> bool:
@@ -68,16 +76,20 @@ class Application:
 def crash(application: Application) -> None:
     application.remove(0).kill()
     application.expect("instance-lost", hold=60)
+    application.expect_on_dashboards({"awa.status": "1", "awa.instances.lost": "1", "awa.jobs.failing": "0"})
     application.add()
     application.expect("instance-lost", RECOVERY, hold=60)
+    application.expect_on_dashboards({"awa.status": "0", "awa.instances.lost": "0"})
     for process in application.instances.values():
         process.kill()
     application.expect_in_nagios("instance-lost", RECOVERY, "cannot query any server")
+    application.expect_on_dashboards({"awa.status": "3"})
 
 
 def job(application: Application) -> None:
     marker = lab.write("job.fails", "")
     application.expect("report", hold=90)
+    application.expect_on_dashboards({"awa.status": "1", "awa.jobs.failing": "1"})
     marker.unlink()
     application.expect("report", RECOVERY)
     # With flap detection, Nagios would be silent by the third failure.

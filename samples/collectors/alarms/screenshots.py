@@ -32,5 +32,5 @@ def of_zabbix(lab: Lab, zabbix: Zabbix, host: str) -> None:
     # The guest needs no login. It gets the role and the group of the administrator.
     zabbix.call("user.update", {"userid": "2", "roleid": "3", "usrgrps": [{"usrgrpid": "7"}]})
     url = "http://127.0.0.1:8099/zabbix.php?action="
-    capture(lab, "zabbix-dashboard", f"{url}host.dashboard.view&hostid={host}&from=now-5m&to=now&kiosk=1", 950)
+    capture(lab, "zabbix-dashboard", f"{url}host.dashboard.view&hostid={host}&from=now-5m&to=now&kiosk=1", 1250)
     capture(lab, "zabbix-problems", f"{url}problem.view&show=2&show_opdata=1&kiosk=1", 1250)

@@ -47,6 +47,7 @@ zabbix_export:
                   }
 
                   var beans = {}, lines = [], codes = [], subjects = [], count = 0, expected = '{$AWA.CLUSTER}', others = [];
+                  var health = 0, jobs = {}, lost = 0, online = 0;
                   JSON.parse(value).forEach(function (attribute) {
                     (beans[attribute.object] = beans[attribute.object] || {})[attribute.name] = attribute.value;
                   });
@@ -62,15 +63,21 @@ zabbix_export:
                       if (!severity || severity === 'info') return;
                       var text = subject + ': ' + fields[3] + ' [' + code + ']; ' + fields[4];
                       count++;
+                      health = Math.max(health, severity === 'critical' ? 2 : 1);
+                      if (/^job-(failed|lost|overdue|hanging)$/.test(code)) jobs[bean.Name + ' ' + subject] = true;
+                      if (code === 'instance-lost' || (code === 'node-offline' && severity === 'warning')) lost++;
                       if (!hasQuorum && severity !== 'critical') causes.push(text);
                       else keysOf(code, severity, subject, bean).forEach(function (key) { alarms[key] = alarms[key] || severity + ': ' + text; });
                     });
                     if (!hasQuorum && !inMaintenance) alarms.quorum = [alarms.quorum || 'critical: no quorum'].concat(causes.slice(0, 2)).join('. ');
                     alarms.quorum = alarms.quorum || 'ok';
+                    if (!hasQuorum && !inMaintenance) health = 2;
+                    online += parseInt(bean.NodesOnline, 10) || 0;
                     if (hasQuorum && bean.Synced === 'true') alarms['*'] = 'ok';
                     Object.keys(alarms).forEach(function (key) { lines.push(bean.Name + ' ' + key + '=' + alarms[key]); });
                   });
-                  if (lines.length) lines.push('expected=ok');
+                  if (lines.length) lines.push('expected=ok', 'health=' + health, 'jobs=' + Object.keys(jobs).length, 'lost=' + lost,
+                    'online=' + online, 'time=' + Math.floor(Date.now() / 1000));
                   else if (others.length) lines.push('expected=the cluster ' + others.join(', ') + ' answers, not ' + expected);
                   // An earlier version has no such bean. Its triggers then follow the states alone.
                   if (!lines.length) lines.push('no bean=unknown');
@@ -143,6 +150,124 @@ zabbix_export:
               opdata: 'AWA nodes in the JVM: {ITEM.LASTVALUE1}'
               priority: WARNING
               tags: [{tag: scope, value: availability}]
+        - uuid: 477899a19d7840fab7aaea94bca1d3ce
+          name: 'AWA: status'
+          type: CALCULATED
+          key: awa.status
+          tags: [{tag: component, value: cluster}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            (now()-last(//awa.data.time)<=80)*last(//awa.health)+(now()-last(//awa.data.time)>80)*3
+          description: 'The health of the cluster, or NO DATA if the data is older than 80 s. The period tolerates one missed poll.'
+          valuemap:
+            name: 'AWA status'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '3'
+        - uuid: c409ed04474246d5a2137b35d2795e9e
+          name: 'AWA: time since the last data'
+          type: CALCULATED
+          key: awa.data.age
+          tags: [{tag: component, value: cluster}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          value_type: FLOAT
+          units: s
+          params: |-
+            abs(now()-last(//awa.data.time))
+          description: 'Keeps growing while no node answers.'
+          valuemap:
+            name: 'AWA data age'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '-1'
+        - uuid: 67ac3cac5a564be09d8cc0e965fe0f8e
+          name: 'AWA: time of the last data'
+          type: DEPENDENT
+          key: awa.data.time
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          history: 31d
+          trends: '0'
+          units: unixtime
+          description: 'When the expected cluster last reported its status.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^time=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+        - uuid: d159fa1de0ef4cebb9479fde1b85760f
+          name: 'AWA: health at the last answer'
+          type: DEPENDENT
+          key: awa.health
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: '0 is OK, 1 is a warning, and 2 is critical.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^health=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+        - uuid: 3ebc779dc8fb49d7b90f303f8a794519
+          name: 'AWA: failing jobs'
+          type: DEPENDENT
+          key: awa.jobs.failing
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: 'The number of jobs that have failed, were lost, are overdue or hang.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^jobs=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+        - uuid: 378ed3c237184683bdd3d5e30a86db60
+          name: 'AWA: lost instances'
+          type: DEPENDENT
+          key: awa.instances.lost
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: 'The number of instances that are reported as lost.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^lost=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
+        - uuid: e8ab1af9fa9c46f9b8f1ff7c116e7688
+          name: 'AWA: nodes online'
+          type: DEPENDENT
+          key: awa.cluster.online
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: 'Continues when another instance answers.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^online=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
       discovery_rules:
         - uuid: 166b980adbab48e1abc2c60eddd03aa9
           name: 'AWA: codes of problems'
@@ -623,37 +748,108 @@ zabbix_export:
           pages:
             - widgets:
                 - type: ITEM
-                  name: 'Problems'
+                  name: 'Status'
                   x: '0'
                   'y': '0'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.status'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Age of the data'
+                  x: '8'
+                  'y': '0'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.data.age'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Values below are from'
+                  x: '16'
+                  'y': '0'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.data.time'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Problems'
+                  x: '0'
+                  'y': '2'
                   width: '6'
-                  height: '4'
+                  height: '2'
                   fields:
                     - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.problem.count'}}
                     - {type: INTEGER, name: show, value: '2'}
                     - {type: INTEGER, name: decimal_places, value: '0'}
                     - {type: INTEGER, name: value_size, value: '30'}
-                - type: GRAPH_PROTOTYPE
-                  name: 'Nodes online'
+                - type: ITEM
+                  name: 'Failing jobs'
                   x: '6'
-                  'y': '0'
-                  width: '18'
-                  height: '4'
+                  'y': '2'
+                  width: '6'
+                  height: '2'
                   fields:
-                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by JMX', key: 'jmx["{#JMXOBJ}",NodesOnline]'}}
-                    - {type: INTEGER, name: source_type, value: '3'}
-                    - {type: INTEGER, name: columns, value: '1'}
-                - type: GRAPH_PROTOTYPE
-                  name: 'Latency'
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.jobs.failing'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Lost instances'
+                  x: '12'
+                  'y': '2'
+                  width: '6'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.instances.lost'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Nodes online'
+                  x: '18'
+                  'y': '2'
+                  width: '6'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.cluster.online'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: GRAPH_CLASSIC
+                  name: 'Nodes online'
                   x: '0'
                   'y': '4'
                   width: '24'
-                  height: '4'
+                  height: '5'
                   fields:
-                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by JMX', key: 'jmx["{#JMXOBJ}",LatencyMillis]'}}
-                    - {type: INTEGER, name: source_type, value: '3'}
-                    - {type: INTEGER, name: columns, value: '3'}
-                    - {type: INTEGER, name: show_legend, value: '0'}
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by JMX', key: 'awa.cluster.online'}}
+                    - {type: INTEGER, name: source_type, value: '1'}
+      valuemaps:
+        - uuid: 05bcf6d7bf984745825e039ee92e3fa8
+          name: 'AWA data age'
+          mappings:
+            - value: '-1'
+              newvalue: 'unknown'
+        - uuid: 95db83d4869945c9a1cfda8f47814445
+          name: 'AWA status'
+          mappings:
+            - value: '0'
+              newvalue: 'OK'
+            - value: '1'
+              newvalue: 'WARNING'
+            - value: '2'
+              newvalue: 'CRITICAL'
+            - value: '3'
+              newvalue: 'NO DATA'
       macros:
         - macro: '{$AWA.CLUSTER}'
           description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'

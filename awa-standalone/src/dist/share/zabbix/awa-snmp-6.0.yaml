@@ -222,7 +222,7 @@ zabbix_export:
                     return hash(cluster['{#CLUSTER}'], 1e4) * 1e7 + fitness * 1e6 + hash(cluster['{#VIEWER}'], 1e6);
                   }
 
-                  var rows = JSON.parse(value), alarms = {}, codes = {}, causes = [], count = 0, inMaintenance = false;
+                  var rows = JSON.parse(value), alarms = {}, codes = {}, causes = [], count = 0, inMaintenance = false, health = 0, jobs = {}, lost = 0;
                   var cluster = rows.filter(function (row) { return row['{#QUORUM}']; })[0];
                   if (!cluster) throw 'The agent has no objects of AWA. Check the macro AWA.ROOT.';
                   var hasQuorum = cluster['{#QUORUM}'] === '1';
@@ -232,6 +232,9 @@ zabbix_export:
                     if (code === 'maintenance' && subject === 'cluster') inMaintenance = true;
                     if (!code || !severity) return;
                     var key = keyOf(code, severity, subject), text = subject + ' [' + code + ']';
+                    health = Math.max(health, severity === 'critical' ? 2 : 1);
+                    if (/^job-(failed|lost|overdue|hanging)$/.test(code)) jobs[subject] = true;
+                    if (key === 'code instance-lost') lost++;
                     if (++count <= 100) text = subject + ': ' + decoded(row['{#MESSAGE}'] || '') + ' [' + code + ']; ' + decoded(row['{#REMEDY}'] || '');
                     if (/^code /.test(key)) codes[key.slice(5)] = true;
                     if (hasQuorum || severity === 'critical') alarms[key] = alarms[key] || severity + ': ' + text;
@@ -246,6 +249,10 @@ zabbix_export:
                   var remaining = parseInt(cluster['{#MAINTENANCE}'], 10);
                   alarms.maintenance = remaining > 0 ? Math.round(Date.now() / 1000) + remaining : 0;
                   alarms.rank = rankOf(cluster);
+                  alarms.health = hasQuorum || inMaintenance ? health : 2;
+                  alarms.jobs = Object.keys(jobs).length;
+                  alarms.lost = lost;
+                  alarms.time = Math.floor((Date.now() - (parseInt(cluster['{#AGE}'], 10) || 0)) / 1000);
                   // Another cluster neither raises nor ends alarms.
                   var expected = '{$AWA.CLUSTER}', found = cluster['{#CLUSTER}'];
                   if (expected && found !== expected) alarms = {expected: 'the cluster ' + found + ' answers, not ' + expected};
@@ -638,6 +645,109 @@ zabbix_export:
                   if (/(15|Cleared)$/.test(kind)) state = 'cleared';
                   if (/(16|Reset)$/.test(kind)) state = 'reset';
                   return state + ' ' + field('awaEventAlert', 9) + ': ' + field('awaEventMessage', 7);
+        - uuid: 727326e2ddd947d4ab2eeb1161311677
+          name: 'AWA: status'
+          type: CALCULATED
+          key: awa.status
+          tags: [{tag: component, value: cluster}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          params: |-
+            (now()-last(//awa.data.time)<=80)*last(//awa.health)+(now()-last(//awa.data.time)>80)*3
+          description: 'The health of the cluster, or NO DATA if the data is older than 80 s. The period tolerates one missed poll.'
+          valuemap:
+            name: 'AWA status'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '3'
+        - uuid: e43db8d16c854e2490c2889867e2bf6b
+          name: 'AWA: time since the last data'
+          type: CALCULATED
+          key: awa.data.age
+          tags: [{tag: component, value: cluster}]
+          delay: 10s
+          history: 7d
+          trends: '0'
+          value_type: FLOAT
+          units: s
+          params: |-
+            abs(now()-last(//awa.data.time))
+          description: 'Keeps growing while no node answers.'
+          valuemap:
+            name: 'AWA data age'
+          preprocessing:
+            - type: CHECK_NOT_SUPPORTED
+              parameters:
+                - ''
+              error_handler: CUSTOM_VALUE
+              error_handler_params: '-1'
+        - uuid: d443c3eaea424ca9899f25de0c2558d4
+          name: 'AWA: time of the last data'
+          type: DEPENDENT
+          key: awa.data.time
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          history: 31d
+          trends: '0'
+          units: unixtime
+          description: 'When the expected cluster last reported its status.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^time=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+        - uuid: 0ff5cf3d0fd84d9ea3c42bd43863ebf8
+          name: 'AWA: health at the last answer'
+          type: DEPENDENT
+          key: awa.health
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: '0 is OK, 1 is a warning, and 2 is critical.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^health=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+        - uuid: 1d08337b34a247ad8f93d7da463b2c4f
+          name: 'AWA: failing jobs'
+          type: DEPENDENT
+          key: awa.jobs.failing
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: 'The number of jobs that have failed, were lost, are overdue or hang.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^jobs=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
+        - uuid: 10d9e0b0d5a34572b8bcda4680f818b6
+          name: 'AWA: lost instances'
+          type: DEPENDENT
+          key: awa.instances.lost
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          description: 'The number of instances that are reported as lost.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^lost=(.*)'
+                - \1
+              error_handler: DISCARD_VALUE
+          master_item:
+            key: 'awa.alarms'
       discovery_rules:
         - uuid: fa6ea938461d475ebaf018d8866de96a
           name: 'AWA: codes of problems'
@@ -1026,21 +1136,43 @@ zabbix_export:
           pages:
             - widgets:
                 - type: ITEM
-                  name: 'Quorum'
+                  name: 'Status'
                   x: '0'
                   'y': '0'
-                  width: '4'
+                  width: '8'
                   height: '2'
                   fields:
-                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.quorum'}}
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.status'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Age of the data'
+                  x: '8'
+                  'y': '0'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.data.age'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Values below are from'
+                  x: '16'
+                  'y': '0'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.data.time'}}
                     - {type: INTEGER, name: show, value: '2'}
                     - {type: INTEGER, name: decimal_places, value: '0'}
                     - {type: INTEGER, name: value_size, value: '30'}
                 - type: ITEM
                   name: 'Problems'
-                  x: '4'
-                  'y': '0'
-                  width: '4'
+                  x: '0'
+                  'y': '2'
+                  width: '8'
                   height: '2'
                   fields:
                     - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.problem.count'}}
@@ -1048,10 +1180,43 @@ zabbix_export:
                     - {type: INTEGER, name: decimal_places, value: '0'}
                     - {type: INTEGER, name: value_size, value: '30'}
                 - type: ITEM
-                  name: 'Nodes online'
+                  name: 'Failing jobs'
                   x: '8'
-                  'y': '0'
-                  width: '4'
+                  'y': '2'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.jobs.failing'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Lost instances'
+                  x: '16'
+                  'y': '2'
+                  width: '8'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.instances.lost'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Quorum'
+                  x: '0'
+                  'y': '4'
+                  width: '6'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.quorum'}}
+                    - {type: INTEGER, name: show, value: '2'}
+                    - {type: INTEGER, name: decimal_places, value: '0'}
+                    - {type: INTEGER, name: value_size, value: '30'}
+                - type: ITEM
+                  name: 'Nodes online'
+                  x: '6'
+                  'y': '4'
+                  width: '6'
                   height: '2'
                   fields:
                     - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.online'}}
@@ -1061,8 +1226,8 @@ zabbix_export:
                 - type: ITEM
                   name: 'Nodes in total'
                   x: '12'
-                  'y': '0'
-                  width: '4'
+                  'y': '4'
+                  width: '6'
                   height: '2'
                   fields:
                     - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.total'}}
@@ -1071,55 +1236,70 @@ zabbix_export:
                     - {type: INTEGER, name: value_size, value: '30'}
                 - type: ITEM
                   name: 'Leader'
-                  x: '16'
-                  'y': '0'
-                  width: '4'
+                  x: '18'
+                  'y': '4'
+                  width: '6'
                   height: '2'
                   fields:
                     - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.leader'}}
                     - {type: INTEGER, name: show, value: '2'}
                     - {type: INTEGER, name: decimal_places, value: '0'}
                     - {type: INTEGER, name: value_size, value: '30'}
+                - type: PLAIN_TEXT
+                  name: 'Worst problem'
+                  x: '0'
+                  'y': '6'
+                  width: '18'
+                  height: '2'
+                  fields:
+                    - {type: ITEM, name: itemids, value: {host: 'AWA by SNMP', key: 'awa.cluster.problem'}}
+                    - {type: INTEGER, name: show_lines, value: '1'}
                 - type: ITEM
                   name: 'Reported by'
-                  x: '20'
-                  'y': '0'
-                  width: '4'
+                  x: '18'
+                  'y': '6'
+                  width: '6'
                   height: '2'
                   fields:
                     - {type: ITEM, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.cluster.viewer'}}
                     - {type: INTEGER, name: show, value: '2'}
                     - {type: INTEGER, name: decimal_places, value: '0'}
                     - {type: INTEGER, name: value_size, value: '30'}
-                - type: PLAIN_TEXT
-                  name: 'Worst problem'
-                  x: '0'
-                  'y': '2'
-                  width: '24'
-                  height: '2'
-                  fields:
-                    - {type: ITEM, name: itemids, value: {host: 'AWA by SNMP', key: 'awa.cluster.problem'}}
-                    - {type: INTEGER, name: show_lines, value: '1'}
                 - type: GRAPH_CLASSIC
                   name: 'Nodes by state'
                   x: '0'
-                  'y': '4'
+                  'y': '8'
                   width: '24'
                   height: '5'
                   fields:
                     - {type: GRAPH, name: graphid, value: {host: 'AWA by SNMP', name: 'AWA: nodes by state'}}
                 - type: GRAPH_PROTOTYPE
-                  name: 'Latency'
+                  name: 'Jobs: time since the last success'
                   x: '0'
-                  'y': '9'
+                  'y': '13'
                   width: '24'
                   height: '4'
                   fields:
-                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.node.latency[{#NAME}]'}}
+                    - {type: ITEM_PROTOTYPE, name: itemid, value: {host: 'AWA by SNMP', key: 'awa.job.success.age[{#NAME}]'}}
                     - {type: INTEGER, name: source_type, value: '3'}
                     - {type: INTEGER, name: columns, value: '3'}
-                    - {type: INTEGER, name: show_legend, value: '0'}
       valuemaps:
+        - uuid: 46193871c35c4e06b80402a8c2a4811b
+          name: 'AWA data age'
+          mappings:
+            - value: '-1'
+              newvalue: 'unknown'
+        - uuid: 087930bd23f748f28f7d05494e5df231
+          name: 'AWA status'
+          mappings:
+            - value: '0'
+              newvalue: 'OK'
+            - value: '1'
+              newvalue: 'WARNING'
+            - value: '2'
+              newvalue: 'CRITICAL'
+            - value: '3'
+              newvalue: 'NO DATA'
         - uuid: 5236440694e44cd38481d0048927a8ed
           name: 'AWA flag'
           mappings:
