@@ -1,6 +1,7 @@
 """Each failure must give one alarm and one recovery in every console, and planned work none. The clusters run side by side."""
 
 import json
+import re
 import shutil
 import subprocess
 import time
@@ -124,6 +125,15 @@ def update(application: Application) -> None:
         application.expect(hold=10)
     application.remove(0).terminate()
     application.expect(hold=QUIET_SECONDS)
+
+    def retired_items() -> list[str]:
+        return [item["key_"] for kind in TEMPLATES for item in zabbix.items(application.name, kind) if re.search(r"update-[1-7]\b", item["key_"])]
+
+    assert retired_items(), "the history of a retired instance must stay for an hour"
+    for kind in TEMPLATES:
+        zabbix.call("usermacro.create", {"hostid": zabbix.hosts[application.name, kind], "macro": "{$AWA.NODE.LIFETIME}", "value": "0"})
+    wait("the items of retired instances are removed", lambda: not retired_items(), state=retired_items)
+    application.expect()
 
 
 def maintenance(application: Application) -> None:

@@ -384,7 +384,7 @@ zabbix_export:
           type: JMX
           key: 'jmx.discovery[beans,"io.arewealive:type=Cluster,*"]'
           delay: 1m
-          lifetime: 7d
+          lifetime: '{$AWA.NODE.LIFETIME}'
           jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
           username: '{$AWA.JMX.USER}'
           password: '{$AWA.JMX.PASSWORD}'
@@ -642,7 +642,7 @@ zabbix_export:
           type: JMX
           key: 'jmx.discovery[beans,"io.arewealive:type=Node,*"]'
           delay: 1m
-          lifetime: 7d
+          lifetime: '{$AWA.NODE.LIFETIME}'
           jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
           username: '{$AWA.JMX.USER}'
           password: '{$AWA.JMX.PASSWORD}'
@@ -851,6 +851,9 @@ zabbix_export:
             - value: '3'
               newvalue: 'NO DATA'
       macros:
+        - macro: '{$AWA.NODE.LIFETIME}'
+          value: 1h
+          description: 'How long the items of a deleted node or a retired instance are kept with their history.'
         - macro: '{$AWA.CLUSTER}'
           description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'
         - macro: '{$AWA.PROBLEMS}'

@@ -816,7 +816,7 @@ zabbix_export:
           snmp_oid: 'discovery[{#NAME},{$AWA.ROOT}.1.2.1.2]'
           key: awa.node.discovery
           delay: 1m
-          lifetime: 7d
+          lifetime: '{$AWA.NODE.LIFETIME}'
           item_prototypes:
             - uuid: cfbf1236f4b446008dd6b6d950dae56a
               name: 'AWA {#NAME}: status'
@@ -1123,6 +1123,9 @@ zabbix_export:
               delay: 1m
               units: s
       macros:
+        - macro: '{$AWA.NODE.LIFETIME}'
+          value: 1h
+          description: 'How long the items of a deleted node or a retired instance are kept with their history.'
         - macro: '{$AWA.CLUSTER}'
           description: 'The name of the cluster that is expected at this host. If it is empty, any cluster counts.'
         - macro: '{$AWA.GROUP}'
