@@ -138,6 +138,11 @@
       </dependency>
       <dependency>
         <groupId>io.arewealive</groupId>
+        <artifactId>awa-jconsole</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
         <artifactId>awa-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

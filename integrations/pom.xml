@@ -19,6 +19,7 @@
   <modules>
     <module>awa-bom</module>
     <module>awa-http</module>
+    <module>awa-jconsole</module>
     <module>awa-junit</module>
     <module>awa-shedlock</module>
     <module>awa-spring-boot-starter</module>

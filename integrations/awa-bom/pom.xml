@@ -45,6 +45,11 @@
       </dependency>
       <dependency>
         <groupId>io.arewealive</groupId>
+        <artifactId>awa-jconsole</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.arewealive</groupId>
         <artifactId>awa-shedlock</artifactId>
         <version>${project.version}</version>
       </dependency>
