@@ -38,6 +38,12 @@
       <artifactId>awa-http</artifactId>
     </dependency>
     <dependency>
+      <!-- Shipped in share/jmx for JConsole, and not on the launcher's class path. -->
+      <groupId>io.arewealive</groupId>
+      <artifactId>awa-jconsole</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

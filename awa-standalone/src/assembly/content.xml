@@ -70,5 +70,14 @@
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
     </dependencySet>
+    <dependencySet>
+      <outputDirectory>share/jmx</outputDirectory>
+      <outputFileNameMapping>awa-jconsole.jar</outputFileNameMapping>
+      <scope>provided</scope>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>io.arewealive:awa-jconsole</include>
+      </includes>
+    </dependencySet>
   </dependencySets>
 </component>

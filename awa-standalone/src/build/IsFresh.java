@@ -8,8 +8,14 @@ import java.util.stream.Stream;
 /** {@code java IsFresh.java ROOT} exits with 0 if the launcher was built after the last change to its sources. Batch files cannot compare times. */
 final class IsFresh {
 
-    private static final List<String> MODULES =
-            List.of("awa-api", "awa-core", "awa-jmx", "awa-snmp", "awa-standalone", "integrations/awa-http");
+    private static final List<String> MODULES = List.of(
+            "awa-api",
+            "awa-core",
+            "awa-jmx",
+            "awa-snmp",
+            "awa-standalone",
+            "integrations/awa-http",
+            "integrations/awa-jconsole");
 
     public static void main(String[] args) throws IOException {
         Path root = Path.of(args[0]);

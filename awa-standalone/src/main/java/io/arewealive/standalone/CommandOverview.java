@@ -20,6 +20,7 @@ final class CommandOverview {
               status               Show all nodes and the current problems
               events               Show the event history
               history              Show outages and availability
+              jconsole             Open JConsole with the AWA tab
               mib                  Print the SNMP MIB
               nagios               Generate configuration for Nagios and Icinga
 

@@ -44,6 +44,7 @@ import io.arewealive.standalone.command.setup.KeysGroup;
 import io.arewealive.standalone.command.status.ChangesCommand;
 import io.arewealive.standalone.command.status.EventsCommand;
 import io.arewealive.standalone.command.status.HistoryCommand;
+import io.arewealive.standalone.command.status.JConsoleCommand;
 import io.arewealive.standalone.command.status.MibCommand;
 import io.arewealive.standalone.command.status.NagiosGroup;
 import io.arewealive.standalone.command.status.RehearseCommand;
@@ -165,6 +166,7 @@ public final class Main implements Callable<Integer> {
         subcommands.put("changes", () -> new ChangesCommand(shell));
         subcommands.put("events", () -> new EventsCommand(shell));
         subcommands.put("history", () -> new HistoryCommand(shell));
+        subcommands.put("jconsole", () -> new JConsoleCommand(shell));
         subcommands.put("master", () -> new MasterCommand(shell));
         subcommands.put("leadership", () -> Group.line(new LeadershipGroup(shell)));
         subcommands.put("lock", () -> Group.line(new LockGroup(shell)));
