@@ -38,6 +38,10 @@ public final class GuiAgent {
     private GuiAgent() {}
 
     public static void premain(String port) throws IOException {
+        // "awa jconsole" gets this agent through JAVA_TOOL_OPTIONS, and passes that variable on to JConsole.
+        if (System.getProperty("sun.java.command", "").startsWith("io.arewealive.")) {
+            return;
+        }
         var server = new ServerSocket(Integer.parseInt(port), 1, InetAddress.getLoopbackAddress());
         var thread = new Thread(() -> serve(server));
         thread.setDaemon(true);

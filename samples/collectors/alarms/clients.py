@@ -1,4 +1,7 @@
-"""Opens a server in the real JConsole and VisualVM, with the steps of docs/jmx.md: locally, and over TLS with both roles."""
+"""Opens a server in the real JConsole and VisualVM, with the steps of docs/jmx.md: locally, and over TLS with both roles.
+
+With ONLY_TAB=1, the script tests only the AWA tab, through "awa jconsole".
+"""
 
 import html
 import os
@@ -16,17 +19,16 @@ ADDRESS = "127.0.1.1:7091"
 PASSWORD = "password-of-the-test"
 SECRET = "not-for-remote-clients"
 AGENT_PORT = 7999
+PLUGIN = AWA.parent.parent / "share/jmx/awa-jconsole.jar"
+BROKEN_TAB = r"CRITICAL Cluster orders: 2 of 3 nodes online.*\[node-offline\] Remedy: .*db-3=offline.*Leaderships.*Recent events \d{4}-"
 # A client that sees the process of the server would read its arguments locally.
 WITHOUT_LOCAL_PROCESSES = ["unshare", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
                            'mount -t tmpfs -o mode=755 none /tmp/hsperfdata_root && "$@"', "sh"]
 
 
 class Gui:
-    def __init__(self, is_remote: bool, *command: str) -> None:
-        self.process = lab.start(command[0], "setsid", *(WITHOUT_LOCAL_PROCESSES if is_remote else []), command[0],
-                                 f"-J-javaagent:{lab.work}/agent.jar={AGENT_PORT}", "-J-XX:TieredStopAtLevel=1",
-                                 f"-J-Djavax.net.ssl.trustStore={lab.work}/awa-trust.p12", "-J-Djavax.net.ssl.trustStorePassword=changeit",
-                                 f"-J-Duser.home={lab.work}", *command[1:])
+    def __init__(self, name: str, *command: object) -> None:
+        self.process = lab.start(name, "setsid", *command)
 
     def __enter__(self) -> "Gui":
         return self
@@ -65,8 +67,44 @@ class Gui:
             self.do("screenshot", f"{screenshots.DIRECTORY}/{name}.png")
 
 
+def java_options() -> list[str]:
+    return [f"-javaagent:{lab.work}/agent.jar={AGENT_PORT}", "-XX:TieredStopAtLevel=1", f"-Duser.home={lab.work}",
+            f"-Djavax.net.ssl.trustStore={lab.work}/awa-trust.p12", "-Djavax.net.ssl.trustStorePassword=changeit"]
+
+
+def start_client(is_remote: bool, program: str, *arguments: str) -> Gui:
+    return Gui(program, *(WITHOUT_LOCAL_PROCESSES if is_remote else []), program, *(f"-J{option}" for option in java_options()), *arguments)
+
+
+def awa_jconsole(server: str) -> Gui:
+    return Gui("awa-jconsole", "env", "AWA_CDS=off", f"JAVA_TOOL_OPTIONS={' '.join(java_options())}",
+               AWA, "jconsole", "--data", lab.work / server / "data")
+
+
+def tab() -> None:
+    """Watches the AWA tab of db-3 while that server is healthy, hangs and is killed, and then the tab of db-1."""
+    with awa_jconsole("db-3") as gui:
+        gui.shows("OK Cluster orders: 3 of 3 nodes online.*Node table, version .*db-3=online")
+        gui.do("maximize")
+        wait("JConsole closes its progress dialog", lambda: "Connecting to" not in gui.text(), 60, gui.text)
+        gui.screenshot("jconsole-tab-healthy")
+        cluster.running["db-3"].send_signal(signal.SIGSTOP)
+        gui.shows(r"STALE The node has stopped reporting.*Problems \(last known\)")
+        gui.screenshot("jconsole-tab-stale")
+        cluster.running.pop("db-3").kill()
+        gui.do("click", "Cancel")  # JConsole offers to reconnect
+        gui.shows(r"UNREACHABLE The connection to the JVM is lost.*Problems \(last known\)")
+        wait("JConsole closes its dialog", lambda: "Reconnect" not in gui.text(), 60, gui.text)
+        gui.screenshot("jconsole-tab-unreachable")
+    with awa_jconsole("db-1") as gui:
+        gui.shows(BROKEN_TAB)
+        gui.do("maximize")
+        wait("JConsole closes its progress dialog", lambda: "Connecting to" not in gui.text(), 60, gui.text)
+        gui.screenshot("jconsole-tab")
+
+
 def jconsole(user: str | None) -> None:
-    with Gui(bool(user), "jconsole", *([] if user else [pid])) as gui:
+    with start_client(bool(user), "jconsole", "-pluginpath", str(PLUGIN), *([] if user else [pid])) as gui:
         if user:
             gui.do("click", "Remote Process")
             gui.do("type", "Remote Process", ADDRESS)
@@ -74,6 +112,8 @@ def jconsole(user: str | None) -> None:
         else:
             gui.do("click", "Insecure connection")
         gui.do("maximize")
+        gui.shows(BROKEN_TAB)
+        gui.do("tab", "Overview")
         gui.shows(r"CPU Usage: \d")
         gui.do("tab", "VM Summary")
         gui.shows("Uptime.*VM arguments")
@@ -89,8 +129,8 @@ def visualvm(user: str | None) -> None:
     home = lab.work / f"visualvm-{user}"
     lab.write(f"{home}/config/Preferences/org/netbeans/modules/autoupdate.properties", "period=5\n")  # never check for updates
     lab.write(f"{home}/var/license_accepted", "")
-    with Gui(bool(user), "visualvm", "--userdir", str(home), "--cachedir", f"{lab.work}/cache", "--nosplash", "-J-Dplugin.manager.check.updates=false",
-             *([] if user else ["--openpid", pid])) as gui:
+    with start_client(bool(user), "visualvm", "--userdir", str(home), "--cachedir", f"{lab.work}/cache", "--nosplash",
+                      "-J-Dplugin.manager.check.updates=false", *([] if user else ["--openpid", pid])) as gui:
         if user:
             gui.do("click", "Add &JMX Connection")
             gui.do("type", "Connection", ADDRESS)
@@ -124,9 +164,10 @@ cluster = Cluster(lab, 3, f"awa.security.keystore={lab.work}/keys", "awa.jmx.por
 run("keytool", "-importcert", "-noprompt", "-alias", "awa", "-file", lab.write("awa.pem", cluster.awa("keys", "certificate")),
     "-keystore", "awa-trust.p12", "-storepass", "changeit")
 wait("three voters", lambda: len(re.findall("Online +voter", cluster.awa("status", check=False))) == 2)
-cluster.running.pop("db-3").kill()
+tab()
+print("the AWA tab works through awa jconsole")
 pid = str(cluster.running["db-1"].pid)
-for client in (visualvm, jconsole):
+for client in () if os.environ.get("ONLY_TAB") else (visualvm, jconsole):
     for role in (None, "monitor", "operator"):
         client(role)
         print(client.__name__, "works", f"as {role}" if role else "locally")
