@@ -6,6 +6,7 @@ import java.util.Map;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXConnectorProvider;
+import javax.management.remote.JMXProviderException;
 import javax.management.remote.JMXServiceURL;
 
 /**
@@ -51,7 +52,7 @@ public final class LocalConnectorProvider implements JMXConnectorProvider {
         }
         String url = variables.get(URL_VARIABLE);
         if (url == null) {
-            throw new IOException(URL_VARIABLE + " is not set; start JConsole with: awa jconsole");
+            throw new JMXProviderException(URL_VARIABLE + " is not set; start JConsole with: awa jconsole");
         }
         String user = variables.getOrDefault(USER_VARIABLE, "");
         String[] credentials = {user, variables.getOrDefault(PASSWORD_VARIABLE, "")};
