@@ -10,6 +10,7 @@ import shutil
 import signal
 import socket
 import subprocess
+import time
 
 import screenshots
 from cluster import AWA, Cluster
@@ -64,6 +65,7 @@ class Gui:
 
     def screenshot(self, name: str) -> None:
         if screenshots.DIRECTORY:
+            time.sleep(2)  # Swing does not report when a resized window has been painted
             self.do("screenshot", f"{screenshots.DIRECTORY}/{name}.png")
 
 
@@ -94,7 +96,7 @@ def tab() -> None:
         cluster.running.pop("db-3").kill()
         gui.do("click", "Cancel")  # JConsole offers to reconnect
         gui.shows(r"UNREACHABLE The connection to the JVM is lost.*Problems \(last known\)")
-        wait("JConsole closes its dialog", lambda: "Reconnect" not in gui.text(), 60, gui.text)
+        wait("JConsole closes its dialog", lambda: gui.ask("click", "Cancel") != "done", 60, gui.text)
         gui.screenshot("jconsole-tab-unreachable")
     with awa_jconsole("db-1") as gui:
         gui.shows(BROKEN_TAB)
