@@ -120,6 +120,7 @@ class ServiceIT {
     }
 
     /** Connects to a local process in the same way as JConsole. */
+    @SuppressWarnings("BanJNDI") // connects only to the process that this test has started
     private static JMXConnector attach(Process process) throws Exception {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(process.pid()));
         try {
