@@ -4,6 +4,7 @@ import java.awt.BorderLayout;
 import java.awt.Color;
 import java.awt.Font;
 import java.time.Duration;
+import java.util.List;
 import javax.swing.BorderFactory;
 import javax.swing.JLabel;
 import javax.swing.JPanel;
@@ -13,6 +14,7 @@ import javax.swing.JTextArea;
 final class Banner {
 
     private final JPanel panel = new JPanel(new BorderLayout(20, 0));
+    private final JPanel lines = new JPanel(new BorderLayout(0, 2));
     private final JLabel verdict = PlainText.heading();
     private final JTextArea text = PlainText.paragraph();
     private final JTextArea age = PlainText.paragraph();
@@ -23,8 +25,6 @@ final class Banner {
         verdict.setForeground(Color.WHITE);
         text.setForeground(Color.WHITE);
         age.setForeground(Color.WHITE);
-        var lines = new JPanel(new BorderLayout(0, 2));
-        lines.setOpaque(false);
         lines.add(text, BorderLayout.NORTH);
         lines.add(age, BorderLayout.CENTER);
         panel.setBorder(BorderFactory.createEmptyBorder(10, 12, 10, 12));
@@ -38,8 +38,10 @@ final class Banner {
 
     void show(TabState state, long nowNanos) {
         Headline headline = state.headline(nowNanos);
-        panel.setOpaque(true); // JConsole makes panels transparent in some themes
-        panel.setBackground(color(headline.verdict()));
+        for (JPanel each : List.of(panel, lines)) {
+            each.setOpaque(true); // JConsole makes all panels of a tab opaque or transparent, depending on the theme
+            each.setBackground(color(headline.verdict()));
+        }
         verdict.setText(headline.verdict().title());
         PlainText.update(text, headline.text());
         PlainText.update(
