@@ -69,7 +69,7 @@ class CheckAwaPacketLossIT {
     }
 
     private static Tool check(String hosts, int seconds) throws Exception {
-        String command = PLUGIN + " -H " + hosts + " -t " + seconds + " -w offline=1 " + USER;
+        String command = PLUGIN + " -H " + hosts + " -t " + seconds + " --max-age 600 -w offline=1 " + USER;
         return Tool.run(command.split(" ", -1));
     }
 }

@@ -77,6 +77,11 @@ final class ExampleNode extends FakeContext {
                         node("web-3", NodeState.UNKNOWN, Role.NONE)));
     }
 
+    /** Returns the only node of a cluster. Its node id, and therefore its engine ID, depends on the name. */
+    static ExampleNode alone(String name) {
+        return new ExampleNode("demo", name, List.of(node(name, NodeState.ONLINE, Role.LEADER)));
+    }
+
     /** Adds a user with the weaker of the two suites. */
     ExampleNode withUser(String user, String auth, String priv) {
         settings.put("awa.snmp.users." + user + ".auth-password", auth);

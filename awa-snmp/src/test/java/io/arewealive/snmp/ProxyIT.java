@@ -48,7 +48,7 @@ class ProxyIT {
 
     @Test
     void snmpdForwardsSubtreeOfAwa() throws Exception {
-        try (var agent = new SnmpExtension().open(nodeWithEmptyDisk("disk"))) {
+        try (var agent = new SnmpExtension().open(withEmptyDisk(ExampleNode.threeNodes(), "disk"))) {
             startProxy();
             awaitClusterName();
 
@@ -76,21 +76,19 @@ class ProxyIT {
 
     @Test
     void snmpdReachesANodeThatReturnsWithAnEmptyDisk() throws Exception {
-        try (var agent = new SnmpExtension().open(nodeWithEmptyDisk("first"))) {
+        try (var agent = new SnmpExtension().open(withEmptyDisk(ExampleNode.alone("first"), "first"))) {
             startProxy();
             awaitClusterName();
         }
-        try (var agent = new SnmpExtension().open(nodeWithEmptyDisk("second"))) {
+        try (var agent = new SnmpExtension().open(withEmptyDisk(ExampleNode.alone("second"), "second"))) {
             awaitClusterName();
         }
 
         assertNotEquals(engineIdOn("first"), engineIdOn("second"));
     }
 
-    private ExampleNode nodeWithEmptyDisk(String disk) throws IOException {
-        ExampleNode node = ExampleNode.threeNodes()
-                .with("awa.snmp.port", Integer.toString(port))
-                .withUser("monitor", "look-at-me", "and-not-at-this");
+    private ExampleNode withEmptyDisk(ExampleNode node, String disk) throws IOException {
+        node.with("awa.snmp.port", Integer.toString(port)).withUser("monitor", "look-at-me", "and-not-at-this");
         node.directory = Optional.of(Files.createDirectory(directory.resolve(disk)));
         return SnmpPage.configure(node, SECTION);
     }

@@ -426,7 +426,7 @@ class TrapIT {
         List<String> engineIds = new ArrayList<>();
         for (String lost : List.of("web-2", "web-3")) {
             Path disk = Files.createTempDirectory(directory, "disk");
-            ExampleNode node = SnmpPage.configure(ExampleNode.threeNodes(), section)
+            ExampleNode node = SnmpPage.configure(ExampleNode.alone("after-" + lost), section)
                     .with("awa.snmp.port", Integer.toString(UdpPorts.free()))
                     .with("awa.snmp.trap.nms.target", "127.0.0.1:" + port)
                     .withUser("monitor", "look-at-me", "and-not-at-this");
