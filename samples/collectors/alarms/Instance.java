@@ -14,7 +14,8 @@ final class Instance {
 
     public static void main(String[] args) throws Exception {
         var database = new PGSimpleDataSource();
-        database.setUrl("jdbc:postgresql://127.0.0.1:" + args[3] + "/postgres?user=postgres");
+        database.setUrl(
+                "jdbc:postgresql://" + System.getProperty("database", "127.0.0.1") + ":" + args[3] + "/postgres?user=postgres");
         var pool = new HikariDataSource();
         pool.setDataSource(database);
         pool.setMaximumPoolSize(1);
@@ -47,6 +48,16 @@ final class Instance {
         } else {
             awa.schedule("report", Schedule.every(MINUTE), due -> report(Path.of(args[0] + ".fails")));
         }
+        String window = System.getProperty("window");
+        if (window != null) {
+            var maintenance = awa.maintenance();
+            maintenance
+                    .begin(maintenance.newCommandId(), Optional.empty(), Duration.parse(window), "", MINUTE)
+                    .orElseThrow();
+        }
+        if (args[0].equals("task")) {
+            awa.failover().leadership("inbox").whileLeader(token -> readInbox(Path.of("task.broken")));
+        }
         System.out.println("READY");
         if (isHidden) {
             exhaust(pool, Path.of(args[0] + ".exhausted"));
@@ -64,6 +75,13 @@ final class Instance {
             Thread.sleep(100);
         }
         held.close();
+    }
+
+    private static void readInbox(Path failureMarker) throws InterruptedException {
+        while (!Files.exists(failureMarker)) {
+            Thread.sleep(200);
+        }
+        throw new IllegalStateException("the inbox is unavailable");
     }
 
     private static void report(Path failureMarker) throws InterruptedException {

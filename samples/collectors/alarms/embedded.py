@@ -3,10 +3,13 @@
 import json
 import re
 import shutil
+import signal
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
+from typing import Callable
 
+import screenshots
 from consoles import RECOVERY, TEMPLATES, DocumentedNagios, Prometheus, Zabbix
 from lab import Lab, Postgres, wait
 
@@ -65,6 +68,10 @@ class Application:
 
         wait(f"{self.name} on the dashboards: {values}", lambda: all(each == values for each in shown()), state=shown)
 
+    def capture(self, state: str) -> None:
+        if screenshots.DIRECTORY:
+            screenshots.of_dashboard(lab, zabbix, zabbix.hosts[self.name, "SNMP"], f"zabbix-application-{state}")
+
     def expect_in_nagios(self, *texts: str) -> None:
         """Waits until Nagios has sent exactly these notifications."""
         def matches() -> bool:
@@ -75,9 +82,12 @@ class Application:
 
 
 def crash(application: Application) -> None:
+    application.expect_on_dashboards({"awa.status": "0"})
+    application.capture("healthy")
     application.remove(0).kill()
     application.expect("instance-lost", hold=60)
     application.expect_on_dashboards({"awa.status": "1", "awa.instances.lost": "1", "awa.jobs.failing": "0"})
+    application.capture("broken")
     application.add()
     application.expect("instance-lost", RECOVERY, hold=60)
     application.expect_on_dashboards({"awa.status": "0", "awa.instances.lost": "0"})
@@ -85,6 +95,52 @@ def crash(application: Application) -> None:
         process.kill()
     application.expect_in_nagios("instance-lost", RECOVERY, "cannot query any server")
     application.expect_on_dashboards({"awa.status": "3"})
+    application.capture("unreachable")
+
+
+def interrupt(application: Application, begin: Callable[[str, subprocess.Popen[str]], None], end: Callable[[str, subprocess.Popen[str]], None]) -> None:
+    """Takes the newest instance out of service for a while. The code of the one alarm depends on whether its row has been deleted yet."""
+    address = list(application.instances)[-1]
+    process = application.remove(-1)
+    begin(address, process)
+    application.expect("", hold=30)
+    end(address, process)
+    application.instances[address] = process
+    application.publish()
+    application.expect("", RECOVERY, hold=QUIET_SECONDS)
+
+
+def hang(application: Application) -> None:
+    interrupt(application, lambda _, process: process.send_signal(signal.SIGSTOP), lambda _, process: process.send_signal(signal.SIGCONT))
+
+
+def cable(application: Application) -> None:
+    """The instance has its own address for the database, so that two routes disconnect it from everything."""
+    database = f"127.0.{application.number}.250"
+    application.add(f"-Ddatabase={database}")
+    application.remove(0).terminate()
+    application.expect(hold=70)  # an instance that has just joined would count as its own replacement
+
+    def route(action: str, address: str) -> None:
+        for each in (address, database):
+            subprocess.run(["ip", "route", action, "blackhole", each, "table", "local"], check=True)
+
+    interrupt(application, lambda address, _: route("add", address), lambda address, _: route("del", address))
+
+
+def task(application: Application) -> None:
+    marker = lab.write("task.broken", "")
+    application.expect("leader-task-failed", hold=30)
+    marker.unlink()
+    application.expect("leader-task-failed", RECOVERY, hold=60)
+
+
+def window(application: Application) -> None:
+    """A job that fails during a window for the whole cluster raises its alarm only afterwards."""
+    application.add("-Dwindow=PT5M")
+    lab.write("window.fails", "")
+    application.expect(hold=270)
+    application.expect("report")
 
 
 def job(application: Application) -> None:
@@ -147,7 +203,7 @@ def maintenance(application: Application) -> None:
 lab = Lab()
 shared, separate = Postgres(lab, 5439), Postgres(lab, 5440)
 zabbix = Zabbix(lab, shared)
-sizes = {crash: 3, job: 2, outage: 2, pool: 2, update: 3, maintenance: 2}
+sizes = {crash: 3, job: 2, outage: 2, pool: 2, update: 3, maintenance: 2, hang: 2, cable: 2, task: 2, window: 1}
 applications = {scenario: Application(scenario.__name__, number, separate if scenario is outage else shared, size)
                 for number, (scenario, size) in enumerate(sizes.items(), 1)}
 names = [each.name for each in applications.values()]
@@ -159,6 +215,6 @@ wait("Zabbix has discovered everything", lambda: all(map(zabbix.is_watching, nam
 with ThreadPoolExecutor(len(applications)) as threads:
     results = [threads.submit(scenario, application) for scenario, application in applications.items()]
 print(json.dumps({each.name: each.reports() for each in applications.values()}, indent=2, ensure_ascii=False))
-for result in results:
-    result.result()
+failures = [result.exception() for result in results if result.exception()]
+assert not failures, failures
 shutil.rmtree(lab.work, ignore_errors=True)

@@ -68,7 +68,7 @@ class Postgres:
         subprocess.run([path, "-D", self.data, *arguments], user="postgres", cwd="/", stdout=subprocess.DEVNULL, check=True)
 
     def start(self) -> None:
-        self.run("pg_ctl", "-o", f"-p {self.port} -k {self.data} -c fsync=off -c dynamic_shared_memory_type=sysv", "-l", f"{self.data}/log", "start")
+        self.run("pg_ctl", "-o", f"-p {self.port} -k {self.data} -h 0.0.0.0 -c fsync=off -c dynamic_shared_memory_type=sysv", "-l", f"{self.data}/log", "start")
 
     def stop(self) -> None:
         self.run("pg_ctl", "-m", "fast", "stop")

@@ -9,6 +9,7 @@ from lab import Lab
 from nagios import Nagios
 
 DIRECTORY = os.environ.get("SCREENSHOTS")
+ZABBIX = "http://127.0.0.1:8099/zabbix.php?action="
 
 
 def capture(lab: Lab, name: str, url: str, height: int) -> None:
@@ -27,10 +28,13 @@ def of_nagios(lab: Lab, nagios: Nagios) -> None:
     capture(lab, "nagios", lab.write("nagios/status.html", page).as_uri(), 350)
 
 
-def of_zabbix(lab: Lab, zabbix: Zabbix, host: str) -> None:
+def of_dashboard(lab: Lab, zabbix: Zabbix, host: str, name: str) -> None:
     shutil.copy("/usr/share/zabbix/assets/fonts/DejaVuSans.ttf", lab.work / "ui/assets/fonts")
     # The guest needs no login. It gets the role and the group of the administrator.
     zabbix.call("user.update", {"userid": "2", "roleid": "3", "usrgrps": [{"usrgrpid": "7"}]})
-    url = "http://127.0.0.1:8099/zabbix.php?action="
-    capture(lab, "zabbix-dashboard", f"{url}host.dashboard.view&hostid={host}&from=now-5m&to=now&kiosk=1", 1250)
-    capture(lab, "zabbix-problems", f"{url}problem.view&show=2&show_opdata=1&kiosk=1", 1250)
+    capture(lab, name, f"{ZABBIX}host.dashboard.view&hostid={host}&from=now-5m&to=now&kiosk=1", 1250)
+
+
+def of_zabbix(lab: Lab, zabbix: Zabbix, host: str) -> None:
+    of_dashboard(lab, zabbix, host, "zabbix-dashboard")
+    capture(lab, "zabbix-problems", f"{ZABBIX}problem.view&show=2&show_opdata=1&kiosk=1", 1250)
