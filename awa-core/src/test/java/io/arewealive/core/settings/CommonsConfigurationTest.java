@@ -348,6 +348,14 @@ class CommonsConfigurationTest {
         return new CompositeConfiguration(List.of(first, second));
     }
 
+    @Test
+    void ignoresGroupWhoseSettingsAreCommentedOut() throws ConfigurationException {
+        fixture.resource(
+                ImmutableConfiguration.class, xml("<app><awa><snmp><!-- <port>1</port> --></snmp></awa></app>"));
+
+        assertEquals(List.of(), fixture.problems());
+    }
+
     private static XMLConfiguration xml(String text) throws ConfigurationException {
         var xml = new XMLConfiguration();
         new FileHandler(xml).load(new StringReader(text));

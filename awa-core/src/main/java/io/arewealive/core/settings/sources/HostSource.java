@@ -59,6 +59,10 @@ record HostSource(String name, Map<String, List<String>> values, List<String> ot
                 origins.put(key, key.equals(written) ? name : origin(written));
             }
         });
+        // An XML element without children, such as <snmp/>, appears as a key with an empty value.
+        byKey.entrySet()
+                .removeIf(each -> Catalogue.find(each.getKey()).isEmpty()
+                        && each.getValue().stream().allMatch(String::isBlank));
         Map<String, String> texts = new TreeMap<>();
         byKey.forEach((key, all) -> texts.put(key, text(key, origins.getOrDefault(key, name), all, problems)));
         return SettingsLayer.of(texts, key -> origins.getOrDefault(key, name));

@@ -73,7 +73,7 @@ final class PropertiesFile {
             });
         } catch (IOException e) {
             return unreadable(
-                    "cannot be parsed after line " + lines.last()
+                    "cannot be parsed " + (lines.last() == 0 ? "at its first setting" : "after line " + lines.last())
                             + ": a backslash starts \\n, \\t, \\\\ or \\u with four hexadecimal digits; write a literal backslash twice");
         }
         rejectIncludes(lines);

@@ -184,7 +184,10 @@ public final class SettingsLayers {
     }
 
     private void reject(SettingsLayer layer, String key) {
-        problems.error(key, layer.origin(key), "is not known; the nearest setting is " + Catalogue.nearest(key));
+        String advice = key.equals("awa.enabled")
+                ? "it belongs to the Spring Boot starter; to turn AWA off elsewhere, do not start the node"
+                : "the nearest setting is " + Catalogue.nearest(key);
+        problems.error(key, layer.origin(key), "is not known; " + advice);
     }
 
     private void rejectRepeated(SettingsLayer layer) {
