@@ -46,7 +46,7 @@ public final class LeaderTaskProblems {
             }
         });
         if (!failed.isEmpty()) { // every read of the status comes here, and the node table may be large
-            var failures = new TaskFailureProblems(status.nodes());
+            var failures = new TaskFailureProblems(status);
             failed.forEach(failures::add);
             problems.addAll(failures.problems());
         }

@@ -1,7 +1,9 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.problems.Mutes;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -21,14 +23,16 @@ final class TaskFailureProblems {
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_NAMED_NODES = 5;
 
+    private final Mutes mutes;
     private final Map<NodeId, NodeStatus> online;
     private final SortedMap<String, List<Failure>> bySubject = new TreeMap<>();
 
     /** @param isCurrent whether the failure needs attention. Otherwise the task works again, or the node is in maintenance */
     private record Failure(String leadership, String node, Candidate candidate, boolean isCurrent) {}
 
-    TaskFailureProblems(List<NodeStatus> nodes) {
-        online = nodes.stream()
+    TaskFailureProblems(ClusterStatus status) {
+        mutes = Mutes.of(status);
+        online = status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE)
                 .collect(Collectors.toMap(NodeStatus::id, node -> node));
     }
@@ -41,7 +45,7 @@ final class TaskFailureProblems {
             NodeStatus node = online.get(each.node());
             if (node != null && !each.shownFailure().isEmpty()) {
                 // A node that is passed over because the task fails only there cannot show that it has been repaired.
-                boolean isCurrent = node.maintenance().isEmpty()
+                boolean isCurrent = !mutes.nodes().contains(node.name())
                         && (!each.isFailureSettled() || (each.hasFailed() && worksElsewhere));
                 String subject = each.group().isEmpty() ? "leadership " + leadership : "group " + each.group();
                 bySubject
