@@ -8,7 +8,8 @@ if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
 
 if not exist "%target%\awa\bin\awa.cmd" goto build
 "%java%" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "%root%\awa-standalone\src\build\IsFresh.java" "%root%" >nul 2>&1
-if not errorlevel 1 goto run
+rem After any other failure, the launcher explains what is wrong with this Java.
+if not "%errorlevel%"=="3" goto run
 
 :build
 set "maven="

@@ -5,7 +5,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code java IsFresh.java ROOT} exits with 0 if the launcher was built after the last change to its sources. Batch files cannot compare times. */
+/** {@code java IsFresh.java ROOT} exits with 3 if the sources have changed since the launcher was built. Batch files cannot compare times. */
 final class IsFresh {
 
     private static final List<String> MODULES = List.of(
@@ -20,7 +20,7 @@ final class IsFresh {
     public static void main(String[] args) throws IOException {
         Path root = Path.of(args[0]);
         Path stamp = root.resolve("awa-standalone/target/awa/.built");
-        System.exit(Files.exists(stamp) && !hasChanged(root, Files.getLastModifiedTime(stamp)) ? 0 : 1);
+        System.exit(Files.exists(stamp) && !hasChanged(root, Files.getLastModifiedTime(stamp)) ? 0 : 3);
     }
 
     private static boolean hasChanged(Path root, FileTime built) throws IOException {

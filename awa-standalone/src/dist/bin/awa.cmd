@@ -15,6 +15,7 @@ if not defined launcher_java goto no_java
 goto version
 
 :java_home
+set "JAVA_HOME=%JAVA_HOME:"=%"
 set "launcher_java=%JAVA_HOME%\bin\java.exe"
 if not exist "%launcher_java%" goto bad_java_home
 
@@ -28,6 +29,14 @@ set launcher_major=%launcher_major:"=%
 if %launcher_major% lss 17 goto old_java
 
 :run
+rem An agent or a JMX port is for the server alone, because other commands would need the same port.
+if not defined AWA_JAVA_OPTS goto start
+if "%~1"=="server" goto start
+set "launcher_options=%AWA_JAVA_OPTS:"=%"
+if not "%launcher_options:agent=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
+if not "%launcher_options:com.sun.management=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
+
+:start
 "%launcher_java%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms20m -Xmx256m -Xlog:disable -Xlog:all=warning:stderr -Djava.awt.headless=true "-Dawa.home=%launcher_home%" %AWA_JAVA_OPTS% -cp "%launcher_home%\lib\*;%launcher_home%\drivers\*" io.arewealive.standalone.Main %*
 exit /b %errorlevel%
 

@@ -1,6 +1,5 @@
 package io.arewealive.testkit;
 
-import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.condition.OS;
 
 /** Sets and tests who can read a file, with POSIX permissions or with an ACL of Windows. */
 public final class Readability {
@@ -33,7 +33,7 @@ public final class Readability {
     /** Hides a file from other users, as a file with secrets requires. */
     public static Path hide(Path file) {
         try {
-            if (OperatingSystem.isWindows()) {
+            if (OS.WINDOWS.isCurrentOs()) {
                 acl(file).setAcl(List.of(allow(Files.getOwner(file), EnumSet.allOf(AclEntryPermission.class), file)));
             } else {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -46,7 +46,7 @@ public final class Readability {
 
     /** Lets all users read a file or directory. On Windows, new files in the directory inherit this. */
     public static void share(Path path) throws IOException {
-        if (OperatingSystem.isWindows()) {
+        if (OS.WINDOWS.isCurrentOs()) {
             List<AclEntry> entries = new ArrayList<>(acl(path).getAcl());
             entries.add(allow(everyone(path), READ, path));
             acl(path).setAcl(entries);
@@ -58,7 +58,7 @@ public final class Readability {
 
     /** Returns whether all users can read a file or directory. */
     public static boolean isShared(Path path) throws IOException {
-        if (!OperatingSystem.isWindows()) {
+        if (!OS.WINDOWS.isCurrentOs()) {
             return Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ);
         }
         UserPrincipal everyone = everyone(path);

@@ -1,7 +1,7 @@
 package io.arewealive.standalone;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Printing;
@@ -11,6 +11,7 @@ import io.arewealive.standalone.demo.DemoException;
 import io.arewealive.standalone.demo.DemoTask;
 import io.arewealive.standalone.demo.DemoTask.Report;
 import io.arewealive.standalone.demo.LaunchCommand;
+import io.arewealive.standalone.system.CommandText;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Section;
@@ -135,7 +136,7 @@ final class DemoCommand implements Callable<Integer> {
         String first = cluster.names().get(0);
         String holder = announceTask(cluster).node();
         shell.say("Try in another terminal:");
-        shell.say("  awa status --watch --data " + cluster.data(first));
+        shell.say("  awa status --watch --data " + CommandText.argument(cluster.data(first)));
         shell.say("  " + KILL + cluster.pid(holder) + "      (the process of " + holder + ")");
         shell.say("  jconsole " + cluster.pid(first) + "     (MBeans, io.arewealive, Health)");
         shell.say("  " + cluster.snmpwalk());

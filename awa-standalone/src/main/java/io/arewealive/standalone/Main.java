@@ -1,8 +1,8 @@
 package io.arewealive.standalone;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.settings.sources.Sources;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.show.FailureText;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Group;

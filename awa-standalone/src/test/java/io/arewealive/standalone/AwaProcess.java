@@ -2,7 +2,7 @@ package io.arewealive.standalone;
 
 import static org.awaitility.Awaitility.await;
 
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.standalone.e2e.Launcher;
 import io.arewealive.testkit.Processes;
 import java.io.IOException;

@@ -163,7 +163,7 @@ final class Controllers {
                     context,
                     starts.numbers()::contains)));
         }
-        DriverSettings.of(config).forEach(this::addDriver);
+        DriverSettings.of(config).stream().filter(hook -> !hook.isUnavailable()).forEach(this::addDriver);
     }
 
     static boolean runsPackages(AwaConfig config) {

@@ -1,6 +1,7 @@
 package io.arewealive.core.node;
 
 import io.arewealive.StartException;
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.security.InitException;
@@ -8,7 +9,6 @@ import io.arewealive.core.security.PortableKeys;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.types.KeystoreSettings;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
-import io.arewealive.internal.BusyFiles;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.arewealive.core.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.process.guard.ProgramEnvironment;
 import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.process.guard.ShellFinder;
-import io.arewealive.internal.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,10 +2,10 @@ package io.arewealive.core.security;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.security.InitException.Reason;
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,11 +1,11 @@
 package io.arewealive.core.security;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.FileModes;
 import io.arewealive.core.base.files.PrivateFile;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.security.InitException.Reason;
 import io.arewealive.core.security.KeyFile.Entry;
-import io.arewealive.internal.BusyFiles;
-import io.arewealive.internal.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

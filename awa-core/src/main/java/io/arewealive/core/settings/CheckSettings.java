@@ -9,6 +9,7 @@ import io.arewealive.core.settings.keys.SettingValues;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.exec.ExecMode;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,8 +45,17 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
         return new CheckSettings(
                 values.find(CheckKeys.OPERATORS).orElse(List.of()),
                 values.find(CheckKeys.GROUP).orElse(CheckKeys.DEFAULT_GROUP),
-                values.find(CheckKeys.ROOTS).orElse(List.of(Path.of("/"))),
+                values.find(CheckKeys.ROOTS).orElseGet(CheckSettings::allDrives).stream()
+                        .map(root -> root.getRoot() == null ? root : root.toAbsolutePath())
+                        .toList(),
                 values.find(CheckKeys.MAX_FILE).orElse(DEFAULT_MAX_FILE_BYTES));
+    }
+
+    /** Returns {@code /}, or on Windows the root of each drive. */
+    private static List<Path> allDrives() {
+        List<Path> roots = new ArrayList<>();
+        FileSystems.getDefault().getRootDirectories().forEach(roots::add);
+        return roots;
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.arewealive.core.settings;
 
-import io.arewealive.internal.BusyFiles;
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;

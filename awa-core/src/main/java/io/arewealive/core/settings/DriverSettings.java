@@ -1,5 +1,6 @@
 package io.arewealive.core.settings;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.settings.keys.DriverKeys;
 import io.arewealive.core.settings.keys.Families;
 import io.arewealive.core.settings.keys.ReadSettings;
@@ -88,6 +89,11 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
         return names;
     }
 
+    /** Returns whether this hook needs a shell that this system lacks. Such a hook is not registered, so that it cannot win an election. */
+    public boolean isUnavailable() {
+        return OperatingSystem.isWindows() && require("kind").equals("script");
+    }
+
     /** Reports drivers that cannot be created as problems of their {@code kind}, and settings that have no effect on them as warnings. */
     static void check(SettingValues values) {
         boolean isValid =
@@ -96,6 +102,14 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
             try {
                 var read = new ReadSettings(driver);
                 create(read);
+                if (driver.isUnavailable()) {
+                    String key = driver.prefix() + "kind";
+                    values.problems()
+                            .warn(
+                                    key,
+                                    values.origin(key),
+                                    "has no effect: " + OperatingSystem.needsLinux("script hooks"));
+                }
                 read.warnAboutUnread(driver.ofKind(), "a driver of the kind " + driver.require("kind"), values);
             } catch (IllegalArgumentException e) {
                 String key = driver.prefix() + "kind";

@@ -1,6 +1,5 @@
 package io.arewealive.snmp.agent;
 
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -85,7 +84,7 @@ public final class EngineFile {
                 }
                 channel.force(true);
             }
-            BusyFiles.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // Windows cannot open it
                 try (var channel = FileChannel.open(directory)) {
                     channel.force(true);

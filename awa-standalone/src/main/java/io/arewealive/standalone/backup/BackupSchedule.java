@@ -1,8 +1,8 @@
 package io.arewealive.standalone.backup;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.storage.log.BadBackupException;
-import io.arewealive.internal.BusyFiles;
 import io.arewealive.log.BackupOutcome;
 import io.arewealive.node.ChangesSince;
 import io.arewealive.spi.ExtensionContext;

@@ -6,7 +6,9 @@ import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.LauncherPlan;
 import io.arewealive.standalone.control.Servers;
+import io.arewealive.standalone.system.CommandText;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +60,7 @@ public final class DataDirectoryFinder {
                     running.size() + " servers are running on this machine; select one by its data directory:"
                             + running.stream()
                                     .limit(MAX_LISTED)
-                                    .map(data -> "\n  --data " + data)
+                                    .map(data -> "\n  --data " + CommandText.argument(data))
                                     .collect(Collectors.joining()));
         }
         return running.isEmpty() ? here : running.get(0);
@@ -88,7 +90,14 @@ public final class DataDirectoryFinder {
     }
 
     private Path resolve(String directory) {
-        return sources.get().workingDirectory().resolve(directory).normalize();
+        try {
+            return sources.get().workingDirectory().resolve(directory).normalize();
+        } catch (InvalidPathException e) {
+            throw new CommandFailed(
+                    Exit.CONFIGURATION,
+                    KEY + "=" + directory + " is not a path (" + e.getReason()
+                            + "); in a properties file, write paths with forward slashes");
+        }
     }
 
     private Optional<String> findConfigured(@Nullable Path option) {

@@ -87,14 +87,17 @@ public final class JmxServers implements Servers {
             return embedded.get().access();
         }
         throw failure.map(e -> unreadable(files, data, e))
-                .orElseGet(() -> new NoServerException("no server runs with the data directory " + data
-                        + LocalServers.ownerOfHidden()
-                                .map(owner -> ", but user " + owner
-                                        + " runs one on this machine: put sudo -u " + owner
-                                        + " before the command to connect to it")
-                                .orElse("; start one with: " + Installation.startCommand(data)
-                                        + ", or specify another directory. To reach an application that embeds AWA,"
-                                        + " use its JMX port: --at HOST:PORT")));
+                .orElseGet(
+                        () -> new NoServerException(
+                                "no server runs with the data directory " + data
+                                        + LocalServers.ownerOfHidden()
+                                                .map(owner -> ", but user " + owner
+                                                        + " runs one on this machine: put sudo -u " + owner
+                                                        + " before the command to connect to it")
+                                                .orElse(
+                                                        "; start one with: " + Installation.startCommand(data)
+                                                                + ", or specify another directory. If the directory belongs to an application that embeds AWA,"
+                                                                + " start that application instead; to reach it on another host, use its JMX port: --at HOST:PORT")));
     }
 
     private static RemoteServer server(Map<String, String> access) {

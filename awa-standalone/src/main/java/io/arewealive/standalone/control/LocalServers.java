@@ -1,6 +1,6 @@
 package io.arewealive.standalone.control;
 
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.standalone.system.Installation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.arewealive.standalone.control;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.FileModes;
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.Writer;

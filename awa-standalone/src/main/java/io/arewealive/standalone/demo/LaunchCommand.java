@@ -1,6 +1,6 @@
 package io.arewealive.standalone.demo;
 
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.doctor;
 
-import io.arewealive.internal.BusyFiles;
+import io.arewealive.core.base.files.BusyFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.arewealive.standalone.doctor;
 
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

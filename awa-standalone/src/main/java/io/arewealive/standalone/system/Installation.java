@@ -46,7 +46,7 @@ public record Installation(boolean isPackage) {
     /** Returns the command with which this user starts the server of a data directory. The packaged one then also starts after each boot. */
     public static String startCommand(Path data) {
         if (!data.equals(DATA) || !hasSystemd()) {
-            return "awa server --data " + data;
+            return "awa server --data " + CommandText.argument(data);
         }
         return Files.exists(NODE_SETTINGS)
                 ? asRoot(SYSTEMCTL + " enable --now awa")

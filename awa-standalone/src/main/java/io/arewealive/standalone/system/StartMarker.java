@@ -1,7 +1,7 @@
 package io.arewealive.standalone.system;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.Ownership;
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

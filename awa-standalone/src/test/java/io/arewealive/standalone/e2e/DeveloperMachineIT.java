@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +41,12 @@ class DeveloperMachineIT {
             await().atMost(Box.LONGEST).until(() -> awa("status").out().contains("1 of 1 online"));
             succeed("kv", "set", "greeting", "this & that");
             assertEquals("this & that\n", succeed("kv", "get", "greeting"));
+            String settings =
+                    home.toRealPath().resolve("node.properties").toString().replace('\\', '/');
+            Files.writeString(
+                    home.resolve("checks.json"),
+                    "{\"settings\": {\"type\": \"file_exists\", \"path\": \"" + settings + "\"}}");
+            succeed("check", "-f", "checks.json");
             succeed("backup", "saved");
             succeed("restore", "--verify", "saved");
             succeed("bundle", "bundle.zip");
@@ -93,6 +101,35 @@ class DeveloperMachineIT {
                         .filter(line -> line.contains("failover packages require Linux"))
                         .count(),
                 check::toString);
+    }
+
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void scriptHookIsReportedOnceAndDoesNotAffectTheStatus() throws IOException {
+        Files.writeString(
+                home.resolve("awa.properties"),
+                "awa.hooks.p.kind=script\nawa.hooks.p.start=echo a\nawa.hooks.p.stop=echo b");
+
+        try (var server = AwaProcess.start(home, "server", "--first", "--port", Integer.toString(Ports.free()))) {
+            server.awaitServing();
+            await().atMost(Box.LONGEST).until(() -> awa("status").out().contains(", master "));
+
+            assertEquals(0, awa("status").code());
+            assertEquals(
+                    1,
+                    server.err()
+                            .lines()
+                            .filter(line -> line.contains("require Linux"))
+                            .count(),
+                    server::err);
+        }
+    }
+
+    @Test
+    void agentOfTheServerIsNotPassedToOtherCommands() {
+        try (var command = AwaProcess.start(home, Map.of(), List.of("-javaagent:missing.jar"), "--version")) {
+            assertEquals(0, command.awaitEnd().code(), command::err);
+        }
     }
 
     private String succeed(String... arguments) {

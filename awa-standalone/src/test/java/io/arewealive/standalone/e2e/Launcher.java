@@ -1,6 +1,6 @@
 package io.arewealive.standalone.e2e;
 
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.testkit.LoopbackOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,6 @@
 package io.arewealive.core.base.files;
 
-import io.arewealive.internal.BusyFiles;
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousFileChannel;

@@ -1,6 +1,5 @@
 package io.arewealive.core.base.files;
 
-import io.arewealive.core.base.thread.AsyncLogger;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -20,7 +19,6 @@ import java.util.Set;
  */
 public final class FileModes {
 
-    private static final AsyncLogger LOG = AsyncLogger.of(FileModes.class);
     private static final Set<PosixFilePermission> PRIVATE_DIRECTORY =
             Set.copyOf(PosixFilePermissions.fromString("rwx------"));
 
@@ -99,7 +97,12 @@ public final class FileModes {
         } catch (IOException e) {
             reason = e.toString();
         }
-        LOG.warn("{} cannot be protected from other users: {}; use a directory on a local NTFS volume", path, reason);
+        // Not SLF4J, which is missing when "java -jar awa-core.jar" creates keys.
+        System.getLogger("io.arewealive")
+                .log(
+                        System.Logger.Level.WARNING,
+                        path + " cannot be protected from other users: " + reason
+                                + "; use a directory on a local NTFS volume");
     }
 
     private static boolean needsAcl(Path path, Set<PosixFilePermission> mode) {

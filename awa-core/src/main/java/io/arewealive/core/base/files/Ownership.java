@@ -1,5 +1,6 @@
 package io.arewealive.core.base.files;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -53,7 +54,7 @@ public final class Ownership {
 
     /** Returns whether this process runs as root. */
     public static boolean isRoot() {
-        return ROOT.equals(System.getProperty("user.name"));
+        return !OperatingSystem.isWindows() && ROOT.equals(System.getProperty("user.name"));
     }
 
     /** Transfers the entries that belong to root and have one of these names, with everything below them. */

@@ -1,6 +1,5 @@
 package io.arewealive.core.base.files;
 
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

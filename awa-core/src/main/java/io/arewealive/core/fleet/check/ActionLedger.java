@@ -1,8 +1,8 @@
 package io.arewealive.core.fleet.check;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.probe;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.exec.Execution;
@@ -7,7 +8,6 @@ import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.part.PartSettings;
 import java.io.IOException;
 import java.nio.file.FileStore;

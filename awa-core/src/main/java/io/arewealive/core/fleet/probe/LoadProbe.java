@@ -1,11 +1,11 @@
 package io.arewealive.core.fleet.probe;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.ProbeProvider;
 import io.arewealive.heartbeat.StateCode;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.part.PartSettings;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;

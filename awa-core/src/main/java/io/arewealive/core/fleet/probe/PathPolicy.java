@@ -25,10 +25,10 @@ record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, Str
 
     /** @throws IllegalArgumentException if the text is not an absolute path */
     static Path requireAbsolute(String text) {
-        if (!text.startsWith("/")) {
+        if (!text.startsWith("/") && !Path.of(text).isAbsolute()) {
             throw new IllegalArgumentException("\"" + text + "\" must be an absolute path, such as /etc/hosts");
         }
-        return Path.of(text).normalize();
+        return Path.of(text).toAbsolutePath().normalize(); // adds the current drive on Windows
     }
 
     /** @param roots the directories that the caller may access */

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Backoff;
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;

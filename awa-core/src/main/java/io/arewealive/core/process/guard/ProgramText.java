@@ -2,7 +2,7 @@ package io.arewealive.core.process.guard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arewealive.internal.OperatingSystem;
+import io.arewealive.core.base.values.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.arewealive.core.storage.database;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.base.thread.AsyncLogger;
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

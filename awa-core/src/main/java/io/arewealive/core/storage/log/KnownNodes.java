@@ -1,6 +1,6 @@
 package io.arewealive.core.storage.log;
 
-import io.arewealive.internal.BusyFiles;
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;

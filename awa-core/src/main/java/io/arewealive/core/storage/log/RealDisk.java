@@ -1,7 +1,7 @@
 package io.arewealive.core.storage.log;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.Directories;
-import io.arewealive.internal.BusyFiles;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.arewealive.core.storage.log;
 
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
-import io.arewealive.internal.BusyFiles;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.arewealive.core.storage.tiebreaker;
 
+import io.arewealive.core.base.files.BusyFiles;
 import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
-import io.arewealive.internal.BusyFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

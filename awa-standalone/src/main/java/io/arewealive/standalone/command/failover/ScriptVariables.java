@@ -2,6 +2,7 @@ package io.arewealive.standalone.command.failover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.Resources;
 import io.arewealive.core.failover.packages.host.ControlDirectory;
@@ -13,7 +14,6 @@ import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.core.settings.types.UsualForms;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import java.io.IOException;

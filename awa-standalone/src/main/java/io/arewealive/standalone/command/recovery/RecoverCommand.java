@@ -5,6 +5,7 @@ import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.client.DataDirectoryFinder;
+import io.arewealive.standalone.system.CommandText;
 import io.arewealive.standalone.system.Installation;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -94,6 +95,7 @@ public final class RecoverCommand implements Callable<Integer> {
                         + " stop those nodes first, or the changes that they acknowledge from now on will also"
                         + " be lost.",
                 "  - Do this only if the data directories of a majority cannot be recovered, and on one server"
-                        + " only, the one with the highest version: awa recover --force --data " + directory);
+                        + " only, the one with the highest version: awa recover --force --data "
+                        + CommandText.argument(directory));
     }
 }

@@ -8,6 +8,7 @@ import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.system.CommandText;
 import io.arewealive.standalone.system.Installation;
 import io.arewealive.standalone.system.StartMarker;
 import java.io.IOException;
@@ -125,7 +126,9 @@ final class NewServerOptions {
     boolean start(Shell shell, Optional<StartMarker> marker) throws InterruptedException {
         if (!isPackagedServer(shell)) {
             Path files = directory(shell);
-            String config = files.toString().isEmpty() ? "" : " --config " + files.resolve("node.properties");
+            String config = files.toString().isEmpty()
+                    ? ""
+                    : " --config " + CommandText.argument(files.resolve("node.properties"));
             shell.print("next, start this server: awa server" + config
                     + marker.map(once -> " " + once.option()).orElse(""));
             return false;

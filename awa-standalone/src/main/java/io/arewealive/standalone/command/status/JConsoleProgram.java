@@ -1,7 +1,7 @@
 package io.arewealive.standalone.command.status;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.settings.sources.Sources;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.jconsole.LocalConnectorProvider;
 import io.arewealive.jmx.RemoteServer;
 import io.arewealive.standalone.cli.CommandFailed;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.settings.sources.Sources;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.jconsole.LocalConnectorProvider;
 import io.arewealive.jmx.RemoteServer;
 import io.arewealive.standalone.cli.CommandFailed;

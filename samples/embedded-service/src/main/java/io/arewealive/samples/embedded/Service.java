@@ -94,6 +94,10 @@ public final class Service implements AutoCloseable {
 
     /** Arguments: name, HTTP port, AWA port, and for all but the first instance the {@code HOST:PORT} of a running one. */
     public static void main(String... args) throws IOException, ConfigurationException {
+        if (args.length < 3) {
+            System.err.println("arguments: NAME HTTP_PORT AWA_PORT [HOST:PORT...]");
+            System.exit(64);
+        }
         var seeds = Arrays.copyOfRange(args, 3, args.length);
         var service = new Service(args[0], Integer.parseInt(args[1]), Integer.parseInt(args[2]), seeds);
         Runtime.getRuntime().addShutdownHook(new Thread(service::close));

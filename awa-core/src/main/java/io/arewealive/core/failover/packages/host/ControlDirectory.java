@@ -1,11 +1,11 @@
 package io.arewealive.core.failover.packages.host;
 
 import io.arewealive.config.ConfigProblem;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.failover.agents.FenceFile;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.PackageSettings;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.failover.agents.Resource;
 import io.arewealive.core.failover.agents.ResourceAction;
 import io.arewealive.core.failover.packages.records.PackageDefinition;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.settings.PackageSettings;
-import io.arewealive.internal.OperatingSystem;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +40,9 @@ public final class PackageControls {
         this.settings = settings;
 
         this.rights = new AddressRights(exec);
+        if (!OperatingSystem.isLinux()) {
+            LOG.warn("node={} {}", threads.node(), OperatingSystem.needsLinux("failover packages"));
+        }
     }
 
     /**

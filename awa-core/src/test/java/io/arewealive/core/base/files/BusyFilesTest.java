@@ -1,4 +1,4 @@
-package io.arewealive.internal;
+package io.arewealive.core.base.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -45,7 +45,7 @@ class BusyFilesTest {
                 refusal,
                 assertThrows(
                         IOException.class,
-                        () -> BusyFiles.retry(Duration.ofMillis(30), () -> {
+                        () -> BusyFiles.retry(Duration.ofMillis(100), () -> {
                             throw refusal;
                         })));
     }

@@ -1,5 +1,6 @@
-package io.arewealive.internal;
+package io.arewealive.core.base.files;
 
+import io.arewealive.core.base.values.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.CopyOption;
@@ -11,14 +12,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Renames and deletes files that another program may have open. Windows refuses both operations while a virus scanner, an indexer or a backup
- * program reads the file, so they are retried there for up to five seconds. An interrupt does not cancel the retries.
+ * program reads the file, so they are retried there for about five seconds. An interrupt does not cancel the retries.
  */
 public final class BusyFiles {
 
     /** Shorter than the time after which a node considers its disk hung. */
     private static final Duration TIMEOUT = OperatingSystem.isWindows() ? Duration.ofSeconds(5) : Duration.ZERO;
 
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration PAUSE = Duration.ofMillis(50);
 
     private BusyFiles() {}
 
@@ -46,14 +47,14 @@ public final class BusyFiles {
     }
 
     static <T> T retry(Duration timeout, Operation<T> operation) throws IOException {
-        long start = System.nanoTime();
+        long retries = timeout.dividedBy(PAUSE);
         boolean interrupted = false;
         try {
             while (true) {
                 try {
                     return operation.run();
                 } catch (FileSystemException e) {
-                    if (!mayBeBusy(e) || System.nanoTime() - start >= timeout.toNanos()) {
+                    if (!mayBeBusy(e) || retries-- == 0) {
                         throw e;
                     }
                 }

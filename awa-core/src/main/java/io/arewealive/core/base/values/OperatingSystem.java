@@ -1,4 +1,4 @@
-package io.arewealive.internal;
+package io.arewealive.core.base.values;
 
 import java.io.IOException;
 
