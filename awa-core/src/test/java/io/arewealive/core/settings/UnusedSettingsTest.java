@@ -1,12 +1,14 @@
 package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.arewealive.config.ConfigProblem;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +56,7 @@ class UnusedSettingsTest {
                 "log | settings=levl=warn | levl"
             })
     void settingThatTheDriverDoesNotUseIsAWarning(String kind, String settings, @Nullable String unused) {
+        assumeFalse(kind.equals("script") && OS.WINDOWS.isCurrentOs(), "script hooks require Linux");
         var fixture = new ConfigFixture(directory).option("awa.hooks.x.kind", kind);
         set(fixture, "awa.hooks.x.", settings);
 
