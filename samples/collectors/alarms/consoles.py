@@ -129,9 +129,11 @@ class Prometheus:
         lab.start("prometheus", "prometheus", f"--config.file={config}", "--storage.tsdb.path=tsdb", "--web.listen-address=127.0.0.1:9090")
         self.started = int(time.time())
 
-    def reports(self, cluster: str) -> list[str]:
+    def reports(self, cluster: str, network: str) -> list[str]:
+        """An alert about a target has no cluster label, so the beginning of the target's address selects it."""
         now = int(time.time())
-        query = urllib.parse.urlencode({"query": f'ALERTS{{alertstate="firing",cluster=~"{cluster}|"}}', "start": self.started, "end": now, "step": 1})
+        alerts = f'ALERTS{{alertstate="firing",cluster=~"{cluster}|",instance=~"{network}[.].*|"}}'
+        query = urllib.parse.urlencode({"query": alerts, "start": self.started, "end": now, "step": 1})
         reports = []
         for series in json.load(urllib.request.urlopen(f"http://127.0.0.1:9090/api/v1/query_range?{query}", timeout=60))["data"]["result"]:
             seconds = {second for second, _ in series["values"]}

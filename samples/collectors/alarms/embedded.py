@@ -47,7 +47,7 @@ class Application:
 
     def reports(self) -> dict[str, list[str]]:
         return {"Zabbix by SNMP": zabbix.reports(self.name, "SNMP"), "Zabbix by JMX": zabbix.reports(self.name, "JMX"),
-                "Nagios": nagios.reports(self.name), "Prometheus": prometheus.reports(self.name)}
+                "Nagios": nagios.reports(self.name), "Prometheus": prometheus.reports(self.name, f"127.0.{self.number}")}
 
     def expect(self, *texts: str, hold: int = 0) -> None:
         """Waits until every console has reported exactly this, and checks that it stays so for some seconds."""
