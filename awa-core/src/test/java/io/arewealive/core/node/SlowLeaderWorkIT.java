@@ -109,8 +109,8 @@ class SlowLeaderWorkIT {
 
             awaiting()
                     .until(() -> observer.status().problems().stream()
-                            .anyMatch(problem -> problem.subject().equals("broken")
-                                    && problem.message().matches("it is offered fewer .* import .*no license")));
+                            .anyMatch(problem -> problem.subject().equals("leadership import")
+                                    && problem.message().matches("the task of import failed on broken: .*no license")));
         }
     }
 
