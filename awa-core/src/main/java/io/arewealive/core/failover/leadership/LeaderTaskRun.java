@@ -90,7 +90,7 @@ final class LeaderTaskRun implements StoppableListener {
     private void run(long token) {
         long startNanos = threads.nowNanos();
         try {
-            task.run(token);
+            runTask(token, startNanos);
             if (!hasLeadershipEnded()) {
                 checkReturn(token);
             }
@@ -104,9 +104,19 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** An endless task never succeeds, so a run of a minute resets its backoff. */
+    /** An endless task never succeeds, so a run of a minute resets its backoff, even if a leader change stops that run. */
+    private void runTask(long token, long startNanos) throws Exception {
+        try {
+            task.run(token);
+        } finally {
+            if (threads.nowNanos() - startNanos >= MAX_RETRY_DELAY.toNanos()) {
+                retryDelay = INITIAL_RETRY_DELAY;
+            }
+        }
+    }
+
     private void failed(Throwable failure, Duration ranFor) {
-        Duration pause = ranFor.compareTo(MAX_RETRY_DELAY) >= 0 ? INITIAL_RETRY_DELAY : retryDelay;
+        Duration pause = retryDelay;
         retryDelay = Backoff.next(pause, MAX_RETRY_DELAY);
         participation.taskFailed(describe(failure), ranFor, pause);
         long times = failureCount.incrementAndGet();
