@@ -134,7 +134,7 @@ public final class DirectAlerts {
     private List<Problem> problems(ClusterStatus status, List<Problem> all, boolean isReportedByCluster) {
         List<Problem> problems = new ArrayList<>(all);
         boolean isOpen = log.openReports().stream().anyMatch(DirectAlerts::isObservedByOthers);
-        if (isOpen && !Mutes.of(status).windows().contains(Mutes.CLUSTER)) {
+        if (isOpen && !Mutes.hasClusterWindow(status.problems())) {
             problems.replaceAll(DirectAlerts::delayAsStall);
         }
         if (!status.quorum()) {
