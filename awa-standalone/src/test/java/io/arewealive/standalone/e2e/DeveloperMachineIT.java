@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.standalone.AwaProcess;
 import io.arewealive.standalone.AwaProcess.Result;
-import io.arewealive.testkit.LoopbackOnly;
 import io.arewealive.testkit.Ports;
 import io.arewealive.testkit.Readability;
 import java.io.IOException;
@@ -62,20 +61,7 @@ class DeveloperMachineIT {
 
     @Test
     void commandsFindEmbeddedNodeOnlyWhileItRuns() throws Exception {
-        List<String> command = LoopbackOnly.confine(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                EmbeddedCommandsIT.class.getName(),
-                home.resolve("web-1").toString(),
-                Integer.toString(Ports.free())));
-        Process service = Launcher.builder(home, command)
-                .redirectInput(ProcessBuilder.Redirect.PIPE)
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve("log").toFile())
-                .start();
+        Process service = EmbeddedCommandsIT.startService(home, home.resolve("web-1"));
         try {
             await().atMost(Box.LONGEST)
                     .until(() -> awa("status", "--data", "web-1").out().contains("Cluster orders: 1 of 1 online"));

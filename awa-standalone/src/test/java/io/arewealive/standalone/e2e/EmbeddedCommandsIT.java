@@ -40,8 +40,8 @@ class EmbeddedCommandsIT {
         }
     }
 
-    @Test
-    void commandsFindEmbeddedNodeByDataDirectory() throws Exception {
+    /** Starts the service in its own JVM, with its output in the file "log" of the home directory. */
+    static Process startService(Path home, Path data) throws IOException {
         List<String> command = LoopbackOnly.confine(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -50,13 +50,18 @@ class EmbeddedCommandsIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 EmbeddedCommandsIT.class.getName(),
-                data().toString(),
+                data.toString(),
                 Integer.toString(Ports.free())));
-        Process service = Launcher.builder(home, command)
+        return Launcher.builder(home, command)
                 .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("log").toFile())
                 .start();
+    }
+
+    @Test
+    void commandsFindEmbeddedNodeByDataDirectory() throws Exception {
+        Process service = startService(home, data());
         try {
             await("the service responds")
                     .atMost(Box.LONGEST)
