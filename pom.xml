@@ -798,6 +798,9 @@
     <profile>
       <!-- Formatting and Error Prone for all code. NullAway checks only main code, because tests pass null on purpose. -->
       <id>lint</id>
+      <modules>
+        <module>testing/benchmarks</module>
+      </modules>
       <properties>
         <cyclonedx.skip>false</cyclonedx.skip>
         <lint.all>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:InlineMeSuggester:OFF</lint.all>
@@ -949,6 +952,9 @@
     </profile>
     <profile>
       <id>long</id>
+      <modules>
+        <module>testing/benchmarks</module>
+      </modules>
       <properties>
         <test.unit-tags></test.unit-tags>
         <test.it-tags></test.it-tags>
@@ -965,6 +971,12 @@
         <test.excluded></test.excluded>
         <test.server-forks>2</test.server-forks>
       </properties>
+    </profile>
+    <profile>
+      <id>benchmarks</id>
+      <modules>
+        <module>testing/benchmarks</module>
+      </modules>
     </profile>
   </profiles>
 </project>

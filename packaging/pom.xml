@@ -242,7 +242,7 @@
     <profile>
       <id>netns</id>
       <properties>
-        <!-- Or another script of src/test. -->
+        <!-- Or another script of testing/system/packaging. -->
         <test.script>run</test.script>
       </properties>
       <build>
@@ -259,7 +259,7 @@
                 </goals>
                 <configuration>
                   <skip>${skipTests}</skip>
-                  <executable>${project.basedir}/src/test/${test.script}</executable>
+                  <executable>${project.basedir}/../testing/system/packaging/${test.script}</executable>
                 </configuration>
               </execution>
             </executions>

@@ -30,28 +30,6 @@
     <module>drivers</module>
   </modules>
 
-  <profiles>
-    <profile>
-      <id>benchmarks</id>
-      <modules>
-        <module>benchmarks</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Detects changes of the core that the benchmarks do not follow. -->
-      <id>long</id>
-      <modules>
-        <module>benchmarks</module>
-      </modules>
-    </profile>
-    <profile>
-      <id>lint</id>
-      <modules>
-        <module>benchmarks</module>
-      </modules>
-    </profile>
-  </profiles>
-
   <build>
     <plugins>
       <plugin>

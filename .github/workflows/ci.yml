@@ -40,7 +40,7 @@ jobs:
         if: matrix.java == 17
         run: |
           apt-get install -y -qq --no-install-recommends mkdocs mkdocs-material python3-pymdownx
-          site/build
+          docs/site/build
 
   developer-machine:
     name: ${{ matrix.os }}

@@ -46,7 +46,7 @@
       </includes>
       <excludes>
         <exclude>samples/**/target/**</exclude>
-        <exclude>samples/benchmarks/**</exclude>
+        <exclude>docs/site/**</exclude>
       </excludes>
     </fileSet>
     <fileSet>

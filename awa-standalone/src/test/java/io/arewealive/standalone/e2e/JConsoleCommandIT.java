@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The errors of {@code awa jconsole}. No test opens a window; {@code samples/collectors/alarms/clients.py} tests the real JConsole. */
+/** The errors of {@code awa jconsole}. No test opens a window; {@code testing/system/consoles/clients.py} tests the real JConsole. */
 class JConsoleCommandIT {
 
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));

@@ -144,7 +144,7 @@ class PagesIT {
         assertEquals(
                 List.of(),
                 pages.keySet().stream()
-                        .filter(page -> !page.startsWith("tutorial-")) // packaging/src/test/tutorials runs these
+                        .filter(page -> !page.startsWith("tutorial-")) // testing/system/packaging/tutorials runs these
                         .filter(page ->
                                 (!commands.contains(page) && !commands(page).isEmpty())
                                         || (!programs.contains(page)

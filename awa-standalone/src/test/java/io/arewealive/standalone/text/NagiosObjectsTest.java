@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the generated text. {@code samples/collectors} loads such objects into a real Nagios and a real Icinga. */
+/** Tests the generated text. {@code testing/system/collectors} loads such objects into a real Nagios and a real Icinga. */
 class NagiosObjectsTest {
 
     private static final Map<Character, NodeState> STATES = Map.of(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands for a unit, with a script in place of {@code systemctl}. {@code packaging/src/test/resources.sh} uses the real one. */
+/** The commands for a unit, with a script in place of {@code systemctl}. {@code testing/system/packaging/resources.sh} uses the real one. */
 @EnabledOnOs(OS.LINUX)
 class SystemdScriptIT {
     /** A file {@code on-VERB} changes the next call of that verb. Later lines of the state replace earlier ones. */

@@ -1,7 +1,0 @@
-package io.arewealive.samples.benchmarks.spring;
-
-import org.springframework.data.jpa.repository.JpaRepository;
-
-interface Purchases extends JpaRepository<Purchase, Long> {
-    long countByArticle(String article);
-}

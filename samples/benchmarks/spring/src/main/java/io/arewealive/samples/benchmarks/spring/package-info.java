@@ -1,5 +1,0 @@
-/** A Spring Boot application whose start is measured with and without the starter of AWA. */
-@NullMarked
-package io.arewealive.samples.benchmarks.spring;
-
-import org.jspecify.annotations.NullMarked;

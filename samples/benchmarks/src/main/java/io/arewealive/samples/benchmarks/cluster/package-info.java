@@ -1,5 +1,0 @@
-/** Starts and observes clusters of AWA and of its peers. */
-@NullMarked
-package io.arewealive.samples.benchmarks.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Benchmarks of jobs, locks and leader tasks. */
-@NullMarked
-package io.arewealive.samples.benchmarks.coordination;
-
-import org.jspecify.annotations.NullMarked;

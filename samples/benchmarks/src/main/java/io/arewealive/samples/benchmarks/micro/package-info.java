@@ -1,5 +1,0 @@
-/** Microbenchmarks of the components of a node. */
-@NullMarked
-package io.arewealive.samples.benchmarks.micro;
-
-import org.jspecify.annotations.NullMarked;

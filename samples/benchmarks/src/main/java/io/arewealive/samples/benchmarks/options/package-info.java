@@ -1,5 +1,0 @@
-/** The command line. The script {@code run} compiles this package alone, so it uses only the JDK. */
-@NullMarked
-package io.arewealive.samples.benchmarks.options;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Benchmarks of AWA and of comparable products, which are called peers. */
-@NullMarked
-package io.arewealive.samples.benchmarks;
-
-import org.jspecify.annotations.NullMarked;

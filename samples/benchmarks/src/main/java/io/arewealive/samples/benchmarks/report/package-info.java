@@ -1,5 +1,0 @@
-/** Results, targets, tables and the chart. The script {@code run} compiles this package alone, so it uses only the JDK. */
-@NullMarked
-package io.arewealive.samples.benchmarks.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Benchmarks of reading and writing replicated data. */
-@NullMarked
-package io.arewealive.samples.benchmarks.store;
-
-import org.jspecify.annotations.NullMarked;

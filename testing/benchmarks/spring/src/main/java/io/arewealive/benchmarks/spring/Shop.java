@@ -1,0 +1,48 @@
+package io.arewealive.benchmarks.spring;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A web application with JPA. Prints {@code READY} after its start and, if it has the starter, {@code JOINED} when its node has joined. */
+@SpringBootApplication(proxyBeanMethods = false)
+@RestController
+public class Shop {
+
+    /** Used by reflection, because the same classes also run without AWA. */
+    private static final String AWA = "io.arewealive.Awa";
+
+    private final Purchases purchases;
+
+    Shop(Purchases purchases) {
+        this.purchases = purchases;
+    }
+
+    @GetMapping("/purchases/{article}")
+    long count(@PathVariable String article) {
+        return purchases.countByArticle(article);
+    }
+
+    /** Runs until stdin is closed. */
+    public static void main(String... args) throws IOException, ReflectiveOperationException {
+        ApplicationContext context = SpringApplication.run(Shop.class, args);
+        System.out.println("READY");
+        if (ClassUtils.isPresent(AWA, Shop.class.getClassLoader()) && awaitJoined(context)) {
+            System.out.println("JOINED");
+        }
+        System.in.readAllBytes();
+        System.exit(0);
+    }
+
+    private static boolean awaitJoined(ApplicationContext context) throws ReflectiveOperationException {
+        Class<?> awa = Class.forName(AWA);
+        return (Boolean)
+                awa.getMethod("awaitJoined", Duration.class).invoke(context.getBean(awa), Duration.ofMinutes(1));
+    }
+}

@@ -1,0 +1,5 @@
+/** Benchmarks of failure detection and takeover. */
+@NullMarked
+package io.arewealive.benchmarks.failure;
+
+import org.jspecify.annotations.NullMarked;
