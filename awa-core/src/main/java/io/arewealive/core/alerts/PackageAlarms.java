@@ -4,7 +4,7 @@ import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
 import io.arewealive.core.alerts.rules.Observation;
 import io.arewealive.core.alerts.rules.Report;
-import io.arewealive.core.failover.packages.UnservedPackages;
+import io.arewealive.core.packages.UnservedPackages;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.internal.SubjectKind;

@@ -8,7 +8,7 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.NodeFailover;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.lease.CpuLimit;
-import io.arewealive.core.failover.packages.PackageController;
+import io.arewealive.core.packages.PackageController;
 import io.arewealive.core.fleet.check.CheckService;
 import io.arewealive.core.fleet.check.ScheduledChecks;
 import io.arewealive.core.fleet.execution.ActionExecutor;

@@ -46,6 +46,7 @@ record CoreRules(String root) {
                     "node",
                     "alerts",
                     "fleet",
+                    "packages",
                     "failover",
                     "controller",
                     "records",
@@ -61,7 +62,7 @@ record CoreRules(String root) {
                     "base"),
             new Layer(
                     "alerts",
-                    "failover",
+                    "packages",
                     "problems",
                     "controller",
                     "records",
@@ -71,12 +72,24 @@ record CoreRules(String root) {
                     "base"),
             new Layer(
                     "fleet",
+                    "packages",
                     "failover",
                     "controller",
                     "records",
                     "process",
                     "settings",
                     "security",
+                    "consensus",
+                    "problems",
+                    "remedy",
+                    "base"),
+            new Layer(
+                    "packages",
+                    "failover",
+                    "controller",
+                    "records",
+                    "process",
+                    "settings",
                     "consensus",
                     "problems",
                     "remedy",
@@ -120,7 +133,7 @@ record CoreRules(String root) {
             "formation",
             "status");
 
-    /** The packages below {@code failover.packages}. Each may use only those before it. */
+    /** The packages below {@code packages}. Each may use only those before it. */
     private static final List<String> PACKAGES = List.of("records", "rules", "host");
 
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
@@ -177,7 +190,7 @@ record CoreRules(String root) {
     }
 
     Stream<ArchRule> partsOfPackagesUseOnlyEarlierOnes() {
-        return useOnlyEarlierOnes("failover.packages", PACKAGES);
+        return useOnlyEarlierOnes("packages", PACKAGES);
     }
 
     private Stream<ArchRule> useOnlyEarlierOnes(String parent, List<String> parts) {
@@ -197,13 +210,13 @@ record CoreRules(String root) {
         return noClasses()
                 .that()
                 .resideInAnyPackage(
-                        under(Stream.of("failover.packages.records", "failover.packages.rules", "fleet.rules")))
+                        under(Stream.of("packages.records", "packages.rules", "fleet.rules")))
                 .should()
                 .dependOnClassesThat(describe(
                                 "do I/O, threads or logging",
                                 (JavaClass type) -> hasSideEffects(type) && !type.isEquivalentTo(InetAddress.class))
                         .or(JavaClass.Predicates.resideInAnyPackage(under(
-                                Stream.of("process", "runtime", "failover.agents", "base.thread", "base.files")))))
+                                Stream.of("process", "runtime", "packages.agents", "base.thread", "base.files")))))
                 .allowEmptyShould(true);
     }
 

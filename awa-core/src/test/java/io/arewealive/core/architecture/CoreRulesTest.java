@@ -53,7 +53,7 @@ class CoreRulesTest {
     @Test
     void detectsUseOfLaterPartOfPackages() {
         assertEquals(
-                List.of("failover.packages"),
+                List.of("packages.rules"),
                 rules.partsOfPackagesUseOnlyEarlierOnes()
                         .flatMap(rule -> offenders(rule).stream())
                         .toList());
@@ -61,7 +61,7 @@ class CoreRulesTest {
 
     @Test
     void detectsSideEffectsInRulesOfPackages() {
-        assertEquals(Set.of("failover.packages"), offenders(rules.rulesThatReadRecordsHaveNoSideEffects()));
+        assertEquals(Set.of("packages.rules"), offenders(rules.rulesThatReadRecordsHaveNoSideEffects()));
     }
 
     @Test

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.records.Definitions;
-import io.arewealive.core.failover.packages.records.DesiredPackageState;
-import io.arewealive.core.failover.packages.records.PackageRecords;
-import io.arewealive.core.failover.packages.records.PlacementConstraints;
+import io.arewealive.core.packages.records.Definitions;
+import io.arewealive.core.packages.records.DesiredPackageState;
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PlacementConstraints;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;

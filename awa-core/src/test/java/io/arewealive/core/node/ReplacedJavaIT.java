@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PackageRecords;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.KvValue;
 import io.arewealive.status.Section;

@@ -3,10 +3,10 @@ package io.arewealive.core.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 
-import io.arewealive.core.failover.packages.records.DesiredPackageState;
-import io.arewealive.core.failover.packages.records.PackageRecords;
-import io.arewealive.core.failover.packages.records.PackageReport;
-import io.arewealive.core.failover.packages.records.Resumption;
+import io.arewealive.core.packages.records.DesiredPackageState;
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PackageReport;
+import io.arewealive.core.packages.records.Resumption;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.RestartRecord;
@@ -37,27 +37,27 @@ class RecordComponentsTest {
         fleet.action.ActionProgress,                   again,              state since attempt problem
         fleet.action.ActionProgress,                   ended,              state since problem
         fleet.check.CheckBatch,                        forwardedTo,        forwardNodes
-        failover.packages.records.DesiredPackageState, running,            run
-        failover.packages.records.DesiredPackageState, movedTo,            move
-        failover.packages.records.DesiredPackageState, unbound,            move
-        failover.packages.records.DesiredPackageState, banned,             ban
-        failover.packages.records.DesiredPackageState, resting,            rest keepsRunning
-        failover.packages.records.DesiredPackageState, keptRunning,        rest keepsRunning
-        failover.packages.records.DesiredPackageState, renamed,            move ban
-        failover.packages.records.PackageReport,       since,              since
-        failover.packages.records.PackageReport,       blocked,            state since problem
-        failover.packages.records.PackageReport,       over,               state since problem stopFailureDigest stoppedDigest
-        failover.packages.records.PackageReport,       after,              before isMissed
-        failover.packages.records.Presence,            in,                 state failedFences problem defect
-        failover.packages.records.Presence,            withProblem,        problem defect
-        failover.packages.records.Presence,            withDefect,         defect
-        failover.packages.records.Presence,            afterFailedFence,   failedFences problem defect
-        failover.packages.records.Presence,            detached,           host defect
-        failover.packages.records.Presence$Run,        with,               slowStop
-        failover.packages.records.Presence$Run,        unsupervised,       stoppedDigest failureDigest slowStop
-        failover.packages.records.Presence$Run,        kept,               isFrozen stoppedDigest failureDigest
-        failover.packages.records.Presence$Run,        over,               guard stoppedDigest failureDigest slowStop
-        failover.packages.records.HostFacts,           with,               history
+        packages.records.DesiredPackageState, running,            run
+        packages.records.DesiredPackageState, movedTo,            move
+        packages.records.DesiredPackageState, unbound,            move
+        packages.records.DesiredPackageState, banned,             ban
+        packages.records.DesiredPackageState, resting,            rest keepsRunning
+        packages.records.DesiredPackageState, keptRunning,        rest keepsRunning
+        packages.records.DesiredPackageState, renamed,            move ban
+        packages.records.PackageReport,       since,              since
+        packages.records.PackageReport,       blocked,            state since problem
+        packages.records.PackageReport,       over,               state since problem stopFailureDigest stoppedDigest
+        packages.records.PackageReport,       after,              before isMissed
+        packages.records.Presence,            in,                 state failedFences problem defect
+        packages.records.Presence,            withProblem,        problem defect
+        packages.records.Presence,            withDefect,         defect
+        packages.records.Presence,            afterFailedFence,   failedFences problem defect
+        packages.records.Presence,            detached,           host defect
+        packages.records.Presence$Run,        with,               slowStop
+        packages.records.Presence$Run,        unsupervised,       stoppedDigest failureDigest slowStop
+        packages.records.Presence$Run,        kept,               isFrozen stoppedDigest failureDigest
+        packages.records.Presence$Run,        over,               guard stoppedDigest failureDigest slowStop
+        packages.records.HostFacts,           with,               history
         process.ProgramCall,                           withInput,          input
         process.ProgramCall,                           forPackage,         isOfPackage
         process.ProgramCall,                           startingNoPrograms, mayLeaveProcesses startsNoPrograms

@@ -3,10 +3,10 @@ package io.arewealive.core.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.consensus.state.ResourceMaintenance;
-import io.arewealive.core.failover.packages.PackageOperations;
-import io.arewealive.core.failover.packages.records.PackageDefinition;
-import io.arewealive.core.failover.packages.records.PackageRecords;
-import io.arewealive.core.failover.packages.records.PackageReport;
+import io.arewealive.core.packages.PackageOperations;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PackageReport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageStatus.PackageState;

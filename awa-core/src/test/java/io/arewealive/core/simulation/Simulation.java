@@ -4,7 +4,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.step.Input;
-import io.arewealive.core.failover.packages.SimPackages;
+import io.arewealive.core.packages.SimPackages;
 import io.arewealive.core.storage.log.SimDisk;
 import io.arewealive.node.Node;
 import io.arewealive.node.Votes;

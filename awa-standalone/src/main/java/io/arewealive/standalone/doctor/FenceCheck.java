@@ -1,8 +1,8 @@
 package io.arewealive.standalone.doctor;
 
 import io.arewealive.core.base.files.FileModes;
-import io.arewealive.core.failover.agents.FenceChain;
-import io.arewealive.core.failover.agents.FenceFile;
+import io.arewealive.core.packages.agents.FenceChain;
+import io.arewealive.core.packages.agents.FenceFile;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.PackageSettings;

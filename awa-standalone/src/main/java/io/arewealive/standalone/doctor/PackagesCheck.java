@@ -1,7 +1,7 @@
 package io.arewealive.standalone.doctor;
 
-import io.arewealive.core.failover.agents.FenceFile;
-import io.arewealive.core.failover.packages.host.ControlDirectory;
+import io.arewealive.core.packages.agents.FenceFile;
+import io.arewealive.core.packages.host.ControlDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

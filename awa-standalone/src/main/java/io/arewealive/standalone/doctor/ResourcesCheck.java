@@ -1,10 +1,10 @@
 package io.arewealive.standalone.doctor;
 
-import io.arewealive.core.failover.agents.Resource;
-import io.arewealive.core.failover.agents.Resources;
-import io.arewealive.core.failover.packages.host.ControlDirectory;
-import io.arewealive.core.failover.packages.host.ControlFile;
-import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.packages.agents.Resource;
+import io.arewealive.core.packages.agents.Resources;
+import io.arewealive.core.packages.host.ControlDirectory;
+import io.arewealive.core.packages.host.ControlFile;
+import io.arewealive.core.packages.records.PackageVariables;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.core.settings.types.UsualForms;

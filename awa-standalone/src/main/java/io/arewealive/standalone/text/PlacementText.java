@@ -1,7 +1,7 @@
 package io.arewealive.standalone.text;
 
-import io.arewealive.core.failover.packages.records.PackageDefinition;
-import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.rules.PackageRelations;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.show.Words;
 import io.arewealive.text.Printable;

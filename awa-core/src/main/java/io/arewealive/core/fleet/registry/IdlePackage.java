@@ -1,7 +1,7 @@
 package io.arewealive.core.fleet.registry;
 
 import io.arewealive.core.failover.leadership.LeadershipController;
-import io.arewealive.core.failover.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PackageRecords;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.failover.PackageStatus;
 import java.time.Instant;

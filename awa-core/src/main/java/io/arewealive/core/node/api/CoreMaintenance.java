@@ -4,7 +4,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
-import io.arewealive.core.failover.packages.PackageOperations;
+import io.arewealive.core.packages.PackageOperations;
 import io.arewealive.core.fleet.operation.ServiceOperations;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.service.Level;

@@ -2,7 +2,7 @@ package io.arewealive.core.node.api;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
-import io.arewealive.core.failover.packages.PackageOperations;
+import io.arewealive.core.packages.PackageOperations;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.Packages;
 import io.arewealive.node.Node;

@@ -7,7 +7,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.failover.packages.rules.PackageFixture;
+import io.arewealive.core.packages.rules.PackageFixture;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Severity;
 import java.io.IOException;

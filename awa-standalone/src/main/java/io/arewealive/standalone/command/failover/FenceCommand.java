@@ -1,7 +1,7 @@
 package io.arewealive.standalone.command.failover;
 
-import io.arewealive.core.failover.agents.FenceChain;
-import io.arewealive.core.failover.agents.FenceFile;
+import io.arewealive.core.packages.agents.FenceChain;
+import io.arewealive.core.packages.agents.FenceFile;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.standalone.cli.CommandFailed;

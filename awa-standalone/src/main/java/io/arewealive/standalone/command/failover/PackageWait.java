@@ -1,8 +1,8 @@
 package io.arewealive.standalone.command.failover;
 
-import io.arewealive.core.failover.packages.records.PackageDefinition;
-import io.arewealive.core.failover.packages.records.SlowStop;
-import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.SlowStop;
+import io.arewealive.core.packages.rules.PackageRelations;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
 import java.util.Map;

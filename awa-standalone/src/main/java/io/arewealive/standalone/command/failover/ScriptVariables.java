@@ -3,12 +3,12 @@ package io.arewealive.standalone.command.failover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.values.OperatingSystem;
-import io.arewealive.core.failover.agents.Resource;
-import io.arewealive.core.failover.agents.Resources;
-import io.arewealive.core.failover.packages.host.ControlDirectory;
-import io.arewealive.core.failover.packages.host.ControlFile;
-import io.arewealive.core.failover.packages.records.PackageDefinition;
-import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.packages.agents.Resource;
+import io.arewealive.core.packages.agents.Resources;
+import io.arewealive.core.packages.host.ControlDirectory;
+import io.arewealive.core.packages.host.ControlFile;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageVariables;
 import io.arewealive.core.process.ScriptForm;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.AwaConfig;

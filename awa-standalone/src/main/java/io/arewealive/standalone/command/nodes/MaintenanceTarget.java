@@ -1,6 +1,6 @@
 package io.arewealive.standalone.command.nodes;
 
-import io.arewealive.core.failover.packages.PackageController;
+import io.arewealive.core.packages.PackageController;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;

@@ -1,10 +1,10 @@
 package io.arewealive.standalone.command.server;
 
 import io.arewealive.Awa;
-import io.arewealive.core.failover.packages.records.PackageDefinition;
-import io.arewealive.core.failover.packages.records.PackageRecords;
-import io.arewealive.core.failover.packages.records.SlowStop;
-import io.arewealive.core.failover.packages.rules.PackageRelations;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.SlowStop;
+import io.arewealive.core.packages.rules.PackageRelations;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KvEntry;

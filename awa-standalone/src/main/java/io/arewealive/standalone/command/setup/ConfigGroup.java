@@ -5,7 +5,7 @@ import io.arewealive.command.Outcome;
 import io.arewealive.config.ConfigException;
 import io.arewealive.config.ConfigProblem;
 import io.arewealive.config.Setting;
-import io.arewealive.core.failover.packages.host.ControlDirectory;
+import io.arewealive.core.packages.host.ControlDirectory;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.security.InitException;
 import io.arewealive.core.settings.AwaConfig;

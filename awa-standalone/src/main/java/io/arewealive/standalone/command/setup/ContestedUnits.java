@@ -1,8 +1,8 @@
 package io.arewealive.standalone.command.setup;
 
-import io.arewealive.core.failover.agents.Resource;
-import io.arewealive.core.failover.packages.host.ControlDirectory;
-import io.arewealive.core.failover.packages.host.ControlFile;
+import io.arewealive.core.packages.agents.Resource;
+import io.arewealive.core.packages.host.ControlDirectory;
+import io.arewealive.core.packages.host.ControlFile;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ServiceCommands;
 import io.arewealive.core.settings.ServiceSettings;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.failover.packages.records.PackageVariables;
+import io.arewealive.core.packages.records.PackageVariables;
 import io.arewealive.failover.PackageStatus.PackageState;
 import java.time.Duration;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.failover.packages.records.PackageDefinition;
-import io.arewealive.core.failover.packages.records.PackageVariables;
-import io.arewealive.core.failover.packages.records.PlacementConstraints;
-import io.arewealive.core.failover.packages.records.ServiceAddress;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageVariables;
+import io.arewealive.core.packages.records.PlacementConstraints;
+import io.arewealive.core.packages.records.ServiceAddress;
 import io.arewealive.standalone.cli.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,0 @@
-/** The interfaces of OCF resource agents, systemd units, fence agents and watchdog devices. Nothing here knows the cluster. */
-@NullMarked
-package io.arewealive.core.failover.agents;
-
-import org.jspecify.annotations.NullMarked;

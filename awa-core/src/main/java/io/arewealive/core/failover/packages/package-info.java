@@ -1,5 +1,0 @@
-/** Failover packages: services that run on one node at a time and move to another when necessary. */
-@NullMarked
-package io.arewealive.core.failover.packages;
-
-import org.jspecify.annotations.NullMarked;

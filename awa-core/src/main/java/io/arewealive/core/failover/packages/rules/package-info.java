@@ -1,5 +1,0 @@
-/** Decides when a package is probed, fenced, started and stopped. No I/O, thread or clock. */
-@NullMarked
-package io.arewealive.core.failover.packages.rules;
-
-import org.jspecify.annotations.NullMarked;

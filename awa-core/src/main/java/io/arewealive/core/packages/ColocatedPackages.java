@@ -1,0 +1,43 @@
+package io.arewealive.core.packages;
+
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.rules.PackageRelations;
+import io.arewealive.core.packages.rules.PackageSection;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.failover.LeadershipStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Determines the next node for packages that run together with others. Only the node that runs the group is a candidate for them, and they
+ * move with the group.
+ */
+public final class ColocatedPackages {
+
+    private ColocatedPackages() {}
+
+    /** Returns the leaderships including the next node of such packages. */
+    public static List<LeadershipStatus> next(RecordSnapshot records, List<LeadershipStatus> leaderships) {
+        if (leaderships.stream().noneMatch(each -> PackageSection.isOfPackage(each.name()))) {
+            return leaderships;
+        }
+        var relations = new PackageRelations(PackageRecords.definitions(records));
+        Map<String, Optional<String>> next = new TreeMap<>();
+        leaderships.forEach(each -> next.put(each.name(), each.next()));
+        return leaderships.stream()
+                .map(each -> each.withNext(each.next()
+                        .or(() -> next.getOrDefault(first(each.name(), relations), Optional.empty()))))
+                .toList();
+    }
+
+    private static String first(String leadership, PackageRelations relations) {
+        return PackageSection.isOfPackage(leadership)
+                ? relations.group(leadership.substring(PackageController.LEADERSHIP.length())).stream()
+                        .findFirst()
+                        .map(name -> PackageController.LEADERSHIP + name)
+                        .orElse(leadership)
+                : leadership;
+    }
+}

@@ -1,0 +1,122 @@
+package io.arewealive.core.packages;
+
+import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.failover.leadership.StoppableListener;
+import io.arewealive.core.failover.leadership.rules.LeaderRecord;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.rules.LocalNode;
+import io.arewealive.core.packages.rules.PackageDecision;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The participation of this node in the election for a package. The loss of the leadership counts as handled, and its lease is released,
+ * only when the package is stopped. Thread-safe.
+ */
+final class PackageCandidacy implements StoppableListener {
+    private final StopSupervisorClient supervisors;
+    private final Runnable wakeUp;
+    private final LeadershipController.Guarded guarded;
+    private PackageDecision.Enter entered;
+    private long token;
+    private Optional<LeaderRecord> holder = Optional.empty();
+
+    /** Whether the rules have learned of the leadership, and may have started the package. */
+    private boolean isInUse;
+
+    private boolean hasLeft;
+
+    /**
+     * Joins the election.
+     *
+     * @throws IOException if the stop supervisor cannot be started
+     */
+    PackageCandidacy(String name, PackageDecision.Enter entered, PackageContext context) throws IOException {
+        PackageDefinition definition = entered.definition();
+        this.entered = entered;
+        this.wakeUp = context.wakeUp();
+        this.supervisors = context.supervisors().apply(definition);
+        var unused = supervisors.supervisor(); // its proof is part of the claim
+        this.guarded = context.leaderships()
+                .participateGuarded(
+                        PackageController.LEADERSHIP + name,
+                        entered.options(),
+                        this,
+                        new LeadershipController.ExternalStop(
+                                this::stoppedDigest,
+                                context.guard(definition).leaseExtension(definition),
+                                definition.freezes()));
+    }
+
+    @Override
+    public synchronized void leadershipChanging(long newToken, Optional<LeaderRecord> newHolder) {
+        token = newToken;
+        holder = newHolder;
+        wakeUp.run();
+    }
+
+    @Override
+    public synchronized void changed(boolean leads, long newToken) {
+        try {
+            while (!leads && isInUse) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the leadership, which is then not released before {@link #settle}. */
+    synchronized Optional<LocalNode.Lease> takeLease() {
+        Optional<LeaderRecord> usable = holder.filter(any -> !hasLeft);
+        isInUse |= usable.isPresent();
+        return usable.map(each -> new LocalNode.Lease(token, each, left()));
+    }
+
+    /** Reports that the package is stopped. */
+    synchronized void settle() {
+        isInUse = false;
+        notifyAll();
+    }
+
+    /** Returns for how long this node is certain to hold the package. */
+    Duration left() {
+        return guarded.left();
+    }
+
+    String stoppedDigest() {
+        return supervisors.last().exitProofDigest();
+    }
+
+    StopSupervisorClient supervisors() {
+        return supervisors;
+    }
+
+    synchronized PackageDefinition definition() {
+        return entered.definition();
+    }
+
+    /** Returns with what this node has joined the election; empty after {@link #leave}. */
+    synchronized Optional<PackageDecision.Enter> entered() {
+        return hasLeft ? Optional.empty() : Optional.of(entered);
+    }
+
+    void change(PackageDecision.Enter now) {
+        guarded.change(now.options());
+        synchronized (this) {
+            entered = now;
+        }
+    }
+
+    void resign(Duration pause) {
+        guarded.resign(pause);
+    }
+
+    void leave() {
+        synchronized (this) {
+            hasLeft = true;
+        }
+        guarded.close();
+    }
+}

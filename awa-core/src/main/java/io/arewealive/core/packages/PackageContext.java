@@ -1,0 +1,45 @@
+package io.arewealive.core.packages;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.leadership.LeadershipController;
+import io.arewealive.core.packages.host.FenceDevices;
+import io.arewealive.core.packages.host.FormerSupervisors;
+import io.arewealive.core.packages.host.Watchdog;
+import io.arewealive.core.packages.records.HostGuard;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.rules.LocalNode;
+import io.arewealive.core.process.NodeExec;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+
+/**
+ * The services that all packages of this node share.
+ *
+ * @param supervisors returns the shell that stops packages with a definition
+ * @param isOwnIncarnation see {@link LocalNode#isOwnIncarnation}
+ * @param runs see {@link LocalNode#runs}
+ * @param wakeUp has the rules evaluated soon
+ */
+record PackageContext(
+        Threads threads,
+        NodeExec exec,
+        ControllerContext node,
+        LeadershipController leaderships,
+        Function<PackageDefinition, StopSupervisorClient> supervisors,
+        FormerSupervisors formerSupervisors,
+        FinalReports finalReports,
+        Optional<FenceDevices> fenceDevices,
+        Watchdog watchdog,
+        LongPredicate isOwnIncarnation,
+        Predicate<String> runs,
+        BooleanSupplier isClosing,
+        Runnable wakeUp) {
+
+    HostGuard guard(PackageDefinition definition) {
+        return HostGuard.of(definition, fenceDevices.isPresent(), watchdog.resetTime());
+    }
+}

@@ -1,0 +1,61 @@
+package io.arewealive.core.packages;
+
+import io.arewealive.core.packages.records.PresenceEvents;
+import io.arewealive.event.Event;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.internal.SubjectKind;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Keeps a second run of a package in the status after its end. It can be over before any hold or poll, and may still have damaged data. */
+public final class RecentOverlaps {
+    private static final Duration SHOWN_FOR = Duration.ofMinutes(10);
+
+    private RecentOverlaps() {}
+
+    /**
+     * Returns a problem for each package that may have run twice a short time ago.
+     *
+     * @param events the latest cluster events, the oldest first
+     * @param present the other problems, which include the second runs that have not ended
+     */
+    public static List<Problem> of(
+            List<PackageStatus> packages, List<Event> events, List<Problem> present, Instant now) {
+        Set<String> unreported =
+                packages.stream().map(PackageStatus::name).collect(Collectors.toCollection(HashSet::new));
+        present.stream()
+                .filter(each -> each.code() == ProblemCode.PACKAGE_RUNS_TWICE)
+                .forEach(each -> SubjectKind.PACKAGE.nameIn(each.subject()).ifPresent(unreported::remove));
+        List<Problem> problems = new ArrayList<>();
+        for (int i = events.size() - 1; i >= 0 && !unreported.isEmpty(); i--) {
+            Event event = events.get(i);
+            if (Duration.between(event.time(), now).abs().compareTo(SHOWN_FOR) >= 0) {
+                break;
+            }
+            String node = event.details().get(PresenceEvents.SECOND_RUN);
+            if (node != null && unreported.remove(event.subject())) {
+                problems.add(problem(event, node));
+            }
+        }
+        return problems;
+    }
+
+    private static Problem problem(Event event, String node) {
+        return new Problem(
+                ProblemCode.PACKAGE_RUNS_TWICE,
+                Severity.CRITICAL,
+                SubjectKind.PACKAGE.of(event.subject()),
+                "it may have run on " + node + " and on another node at the same time",
+                "check its data; this problem expires at "
+                        + event.time().plus(SHOWN_FOR).truncatedTo(ChronoUnit.SECONDS));
+    }
+}

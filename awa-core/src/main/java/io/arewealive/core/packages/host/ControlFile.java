@@ -1,0 +1,272 @@
+package io.arewealive.core.packages.host;
+
+import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.packages.agents.Resource;
+import io.arewealive.core.packages.agents.Resources;
+import io.arewealive.core.packages.records.PackageVariables;
+import io.arewealive.core.process.ShellText;
+import io.arewealive.core.settings.types.UsualForms;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A properties file with shell commands or resources, which replaces a control script.
+ *
+ * @param properties all properties, by their names in lower case
+ * @param doubts why a command may not do what its author intended, by its name
+ * @param notices what else is unusual in the file
+ * @param resources in the order in which they start; none if the file has commands
+ */
+public record ControlFile(
+        Map<String, String> properties, Map<String, String> doubts, List<String> notices, List<Resource> resources) {
+
+    /** The file name extension after the name of the package. */
+    public static final String EXTENSION = ".properties";
+
+    /** The properties that a file without resources needs. */
+    public static final List<String> REQUIRED = List.of("start", "stop", "status");
+
+    /** The optional property for fencing. */
+    public static final String FENCE = PackageVariables.FENCE;
+
+    private static final int MAX_BYTES = 64 * 1024;
+
+    /**
+     * {@code systemctl is-active} ends with 3 for a unit that is stopped, and also for one that is still being stopped. Within a {@code
+     * status} line it ends with 4 for the latter, so that no other node starts the package before it is stopped here. It
+     * ends with 1, as a stopped package does, if systemd has not answered, so it is repeated then.
+     */
+    private static final String EXACT_SYSTEMCTL = "systemctl() {"
+            + " while command systemctl \"$@\" && return; code=$?; [ \"$1:$code\" = is-active:1 ]"
+            + " && [ \"$(command systemctl is-system-running)\" != offline ]; do sleep 0.2; done;"
+            + " [ \"$1\" = is-active ] && [ $code -eq 3 ] || return $code;"
+            + " shift; units=; for each; do case $each in -*) ;; *) units=\"$units $each\" ;; esac; done;"
+            + " states=$(command systemctl show --property=ActiveState --value $units) || return 4;"
+            + " ! echo \"$states\" | grep -Eqv '^(inactive|failed|)$' || return 4;"
+            + " return 3; }; ";
+
+    private static final List<String> LINES = List.of("start", "stop", "status", FENCE);
+
+    private static final Pattern NETWORK_CHECK =
+            Pattern.compile("(\\S*/)?(curl|wget|nc|ping|pg_isready|psql|mysqladmin|redis-cli) (?!.*(&&|;)).*");
+    private static final Pattern QUOTED = Pattern.compile("([\"'])([^\"']* [^\"']*)\\1");
+    private static final Pattern BACKSLASH = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
+    /** Copies the collections. */
+    public ControlFile {
+        properties = Map.copyOf(properties);
+        doubts = Map.copyOf(doubts);
+        notices = List.copyOf(notices);
+        resources = List.copyOf(resources);
+    }
+
+    /** Returns whether the file is a control file and not a control script. */
+    public static boolean isControlFile(Path file) {
+        return String.valueOf(file.getFileName()).endsWith(EXTENSION);
+    }
+
+    /** Returns the name of the package of a control file or a control script. */
+    public static String packageName(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return isControlFile(file) ? name.substring(0, name.length() - EXTENSION.length()) : name;
+    }
+
+    /**
+     * Reads a file. What has only one reasonable meaning is accepted with a {@linkplain #warnings warning}, because a refusal would stop a
+     * package that has run with it.
+     *
+     * @throws IOException if the file cannot be read or is invalid, or one of {@link #REQUIRED} is missing
+     */
+    public static ControlFile read(Path file) throws IOException {
+        byte[] bytes = SmallFile.read(file, MAX_BYTES)
+                .orElseThrow(() -> new IOException(file + " is longer than " + MAX_BYTES + " bytes"));
+        List<String> notices = new ArrayList<>();
+        boolean isText = SmallFile.isText(bytes);
+        if (!isText) {
+            notices.add(file + " is not in UTF-8, so non-ASCII characters are lost; save it in UTF-8");
+        }
+        String text = SmallFile.lenientText(bytes);
+        Set<String> repeated = new TreeSet<>();
+        Map<String, String> all = parse(file, withBackslashes(text), repeated);
+        List<Resource> resources = resources(file, all, repeated, notices);
+        if (UsualForms.parseFlag(all.getOrDefault(FENCE, "").toLowerCase(Locale.ROOT))
+                .isPresent()) {
+            String mistake = file + " contains fence=" + all.get(FENCE)
+                    + ", but fence= is a shell command, and this one fences nothing; remove the line, which fence agents do not need";
+            if (!resources.isEmpty()) {
+                throw new IOException(mistake);
+            }
+            notices.add(mistake);
+        }
+        for (String word : REQUIRED) {
+            if (resources.isEmpty() && all.getOrDefault(word, "").isEmpty()) {
+                throw new IOException(file + " does not contain " + word + "=; add it with the shell command"
+                        + (isText ? "" : ", and save the file in UTF-8"));
+            }
+        }
+        for (var each : all.entrySet()) {
+            if (each.getValue().contains("\n")) {
+                throw new IOException(
+                        file + " contains " + each.getKey()
+                                + "= with a line break; end the line with a backslash, write \\\\n for a backslash and an n, or move the commands to a script");
+            }
+        }
+        if (List.of("true", ":", "/bin/true", "exit 0").contains(all.getOrDefault("stop", ""))) {
+            String flag = "/run/awa/" + packageName(file);
+            notices.add(file
+                    + " has a stop= that does nothing, so a status= that also passes on a standby blocks the package; in that case end start= with \"&& touch "
+                    + flag + "\", write stop=rm -f " + flag + ", and begin status= with \"test -e " + flag
+                    + " || exit 3;\"");
+        }
+        if (asksOnlyItsAddress(all)) {
+            notices.add(
+                    file
+                            + " has a status= that queries the package's virtual IP address, so it also passes on a standby and blocks the package; query 127.0.0.1 instead");
+        }
+        repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
+                + all.get(name) + " applies; keep one line"));
+        return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices, resources);
+    }
+
+    private static boolean asksOnlyItsAddress(Map<String, String> all) {
+        String status = all.getOrDefault("status", "");
+        List<String> words = List.of(status.split("[^\\w.]+"));
+        return NETWORK_CHECK.matcher(status).matches()
+                && all.entrySet().stream()
+                        .anyMatch(each -> each.getKey().matches("ip(_\\d+)?") && words.contains(each.getValue()));
+    }
+
+    private static List<Resource> resources(
+            Path file, Map<String, String> all, Set<String> repeated, List<String> notices) throws IOException {
+        Optional<String> first =
+                all.keySet().stream().filter(key -> key.startsWith("resource")).findFirst();
+        if (first.isEmpty()) {
+            return List.of();
+        }
+        if (REQUIRED.stream().anyMatch(all::containsKey)) {
+            String both = file + " contains " + first.get()
+                    + "= as well as start=, stop= or status=; keep either the resources or the commands";
+            if (!all.keySet().containsAll(REQUIRED)) {
+                throw new IOException(both);
+            }
+            notices.add(both);
+            return List.of();
+        }
+        for (String key : all.keySet()) { // a resource that is left out may be the disk of the others
+            if (key.startsWith("resource") && (repeated.contains(key) || !Resources.isKey(key))) {
+                throw new IOException(
+                        file + " contains " + key + "=" + (repeated.contains(key) ? " more than once" : "")
+                                + "; number the lines resource_1, resource_2 and so on");
+            }
+        }
+        try {
+            return Resources.parse(packageName(file), all);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " contains " + e.getMessage(), e);
+        }
+    }
+
+    /** Of several lines with one name the last applies, but none in another case replaces one in lower case. */
+    private static Map<String, String> parse(Path file, String text, Set<String> repeated) throws IOException {
+        Map<String, String> all = new TreeMap<>();
+        var written = new Properties() {
+            @Override
+            public synchronized @Nullable Object put(Object key, Object value) {
+                String lower = String.valueOf(key).toLowerCase(Locale.ROOT);
+                if (all.containsKey(lower)) {
+                    repeated.add(lower);
+                }
+                if (lower.equals(key) || !containsKey(lower)) {
+                    all.put(lower, String.valueOf(value).strip());
+                }
+                return super.put(key, value);
+            }
+        };
+        try {
+            written.load(new StringReader(text));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    file
+                            + " cannot be read: a backslash followed by u starts a Unicode escape; write a literal backslash twice",
+                    e);
+        }
+        return all;
+    }
+
+    /** @param plain the properties as {@link Properties} reads them, and with it earlier versions of AWA */
+    private static Map<String, String> doubts(Path file, Map<String, String> all, Map<String, String> plain) {
+        Map<String, String> doubts = new TreeMap<>();
+        for (String word : LINES) {
+            String line = all.getOrDefault(word, "");
+            if (!line.equals(plain.getOrDefault(word, line))) {
+                doubts.put(
+                        word,
+                        file + " contains " + word + "= with the backslash in "
+                                + firstKeptBackslash(line, plain.getOrDefault(word, ""))
+                                + ", which the shell receives, while earlier versions of AWA removed it; remove it, or write it twice to keep it");
+            } else if (isQuoted(line)) {
+                doubts.put(
+                        word,
+                        file + " contains " + word
+                                + "= with quotes around the whole line, which a shell treats as the name of one program; remove them, unless that is intended");
+            }
+        }
+        return doubts;
+    }
+
+    private static String firstKeptBackslash(String line, String plain) {
+        int at = Arrays.mismatch(line.toCharArray(), plain.toCharArray());
+        return line.substring(Math.min(at, line.length()), Math.min(at + 2, line.length()));
+    }
+
+    /** Returns the notices and the doubts. Each names the file and a remedy. */
+    public List<String> warnings() {
+        return Stream.concat(notices.stream(), new TreeMap<>(doubts).values().stream())
+                .toList();
+    }
+
+    /** Returns whether the whole line is in quotes, contains spaces and is not the path of a program. */
+    private static boolean isQuoted(String line) {
+        Matcher quoted = QUOTED.matcher(line);
+        return quoted.matches() && !new File(quoted.group(2)).exists();
+    }
+
+    /**
+     * Keeps backslashes that have no meaning in properties files, which {@link Properties} would drop: they matter to a shell or to grep.
+     */
+    private static String withBackslashes(String text) {
+        return BACKSLASH.matcher(text).replaceAll(match -> {
+            boolean isKnown = "\\\n\r ntrfu:=#!".contains(match.group(1));
+            return Matcher.quoteReplacement(isKnown ? match.group() : "\\" + match.group());
+        });
+    }
+
+    /**
+     * Returns the shell command for a property. The exit code 3 of {@code status}, which init scripts and {@code systemctl is-active} use
+     * for stopped services, becomes that of a control script.
+     */
+    String line(String word) {
+        String written = properties.getOrDefault(word, "true");
+        String line = written.contains("systemctl") ? EXACT_SYSTEMCTL + written : written;
+        return word.equals("status")
+                ? "sh -c " + ShellText.quoted(line) + "; code=$?; [ $code -ne 3 ] || exit " + ControlScript.STOPPED
+                        + "; exit $code"
+                : line;
+    }
+}

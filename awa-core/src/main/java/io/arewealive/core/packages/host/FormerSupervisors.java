@@ -1,0 +1,84 @@
+package io.arewealive.core.packages.host;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.packages.records.PackageDefinition;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The stop supervisors of an earlier start of this node, which may still be stopping packages. They are identified once, before this start
+ * has one of its own. Not thread-safe.
+ */
+public final class FormerSupervisors {
+    private static final AsyncLogger LOG = AsyncLogger.of(FormerSupervisors.class);
+    private static final Duration MARGIN = Duration.ofMinutes(2);
+
+    /** A supervisor tries a stop twice, and each time may also wait that long for the status. */
+    private static final int LIMITS_PER_STOP = 4;
+
+    private final Threads threads;
+    private final long sinceNanos;
+    private final Map<Path, Long> pids = new HashMap<>();
+
+    /** Finds the shells that use these directories, and tells them to leave the packages that they cannot stop to this process. */
+    public FormerSupervisors(Threads threads, List<Path> directories) {
+        this.threads = threads;
+        this.sinceNanos = threads.nowNanos();
+        for (Path directory : directories) {
+            try {
+                pids.put(directory, Long.valueOf(Files.readString(directory.resolve(StopSupervisor.PID), US_ASCII)));
+                Files.writeString(directory.resolve(StopSupervisor.SUCCESSOR_MARK), "", US_ASCII);
+            } catch (IOException | NumberFormatException e) {
+                LOG.debug("node={} no previous stop supervisor was notified: {}", threads.node(), e.toString());
+            }
+        }
+    }
+
+    /** Forgets the shells that have ended, and all of them once they have had the time to stop these packages. */
+    public void update(Collection<PackageDefinition> definitions) {
+        pids.entrySet().removeIf(each -> !isSupervisor(each.getValue(), each.getKey()));
+        if (pids.isEmpty()) {
+            return;
+        }
+        Duration limit = definitions.stream()
+                .map(each -> each.stop().multipliedBy(LIMITS_PER_STOP))
+                .reduce(MARGIN, Duration::plus);
+        if (threads.nowNanos() - sinceNanos > limit.toNanos()) {
+            LOG.warn(
+                    "node={} the stop supervisor of the previous server process hangs, and this node no longer waits for it; kill the supervisor (PID {})",
+                    threads.node(),
+                    pids.values().toString());
+            pids.clear();
+        }
+    }
+
+    public boolean isAnyRunning() {
+        return !pids.isEmpty();
+    }
+
+    /** Reads the arguments itself, because {@link ProcessHandle.Info} omits all that follow an empty one. */
+    private static boolean isSupervisor(long pid, Path directory) {
+        try {
+            Path arguments = Path.of("/proc", Long.toString(pid), "cmdline");
+            return ascii(Files.readString(arguments, StandardCharsets.ISO_8859_1))
+                    .endsWith(ascii("\0" + directory + "\0"));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The encoding of other characters depends on the locale of the former process. */
+    private static String ascii(String text) {
+        return text.replaceAll("\\P{ASCII}", "");
+    }
+}

@@ -1,0 +1,262 @@
+package io.arewealive.core.packages.host;
+
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.packages.records.ServiceAddress;
+import io.arewealive.core.process.NodeExec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The service addresses of one run of a package. {@link StopSupervisor} removes them exactly when this node must no longer have them. If it
+ * is killed together with this process, the kernel removes them: they have a limited lifetime, which is renewed while this node holds the
+ * package. The kernel counts in seconds, so the next node may take over earlier; it then detects that the address is still in use, and
+ * waits.
+ */
+public final class HeldAddresses {
+
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+    /** Hosts respond within a few milliseconds. Later checks, while clients are already being served, wait longer. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(100);
+
+    private static final Duration LATER_ANSWER_TIMEOUT = Duration.ofMillis(500);
+    private static final int LIFETIME_SECONDS = 3;
+    /** The kernel may remove an address up to one second late. */
+    private static final Duration EXPIRED = Duration.ofSeconds(LIFETIME_SECONDS + 1);
+
+    private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(LIFETIME_SECONDS) / 3;
+    private static final int ANNOUNCEMENTS = 3;
+    /** The number of renewals between later announcements. A router that has missed the first ones keeps the former host for hours. */
+    private static final int REFRESH_ROUNDS = 30;
+    /** The number of renewals between two checks for another host that uses an address. */
+    private static final int CONFLICT_ROUNDS = 10;
+
+    private final List<PlacedAddress> all;
+    private final LongSupplier nanos;
+    private final Supplier<Duration> free;
+    private final Thread thread;
+    private OptionalLong freeAtNanos = OptionalLong.empty();
+    private boolean ended;
+    private long renewedNanos;
+    private volatile Optional<String> problem = Optional.empty();
+    private volatile Optional<String> conflict = Optional.empty();
+
+    private HeldAddresses(
+            String name, List<PlacedAddress> all, Threads threads, LongSupplier nanos, Supplier<Duration> free) {
+        this.all = all;
+        this.nanos = nanos;
+        this.free = free;
+        this.thread = threads.restarting("awa-address-" + threads.node() + "-" + name, this::keep);
+    }
+
+    /**
+     * Determines the interfaces, and records which addresses must be removed after the run.
+     *
+     * @param adopts whether the host may still have them from the former process
+     * @param free returns for how long certainly no other node can run the package; zero if this node may no longer hold it
+     * @throws IOException if an address cannot be assigned to this host
+     */
+    public static HeldAddresses prepare(
+            String name,
+            PackageToken run,
+            List<ServiceAddress> addresses,
+            boolean adopts,
+            NodeExec exec,
+            Threads threads,
+            LongSupplier nanos,
+            Supplier<Duration> free)
+            throws IOException, InterruptedException {
+        List<PlacedAddress> all = new ArrayList<>();
+        for (ServiceAddress each : addresses) {
+            var placed = new PlacedAddress(run, each, exec, nanos);
+            if (!adopts) {
+                placed.requireNotOwn();
+            }
+            all.add(placed);
+        }
+        if (!all.isEmpty()) {
+            Files.write(run.addresses(), all.stream().map(PlacedAddress::line).toList());
+        }
+        return new HeldAddresses(name, all, threads, nanos, free);
+    }
+
+    /**
+     * Assigns the addresses, unless another host uses one of them. Returns the problem.
+     *
+     * @param isFormerSilent whether the previous node may have left them to its kernel, so that they disappear later
+     */
+    public Optional<String> assign(boolean isFormerSilent) throws InterruptedException {
+        long until = nanos.getAsLong() + (isFormerSilent ? EXPIRED.toNanos() : 0);
+        renewedNanos = nanos.getAsLong();
+        for (PlacedAddress each : all) {
+            Optional<String> failure = assign(each);
+            while (failure.isPresent() && lifetime() > 0 && nanos.getAsLong() - until < 0) {
+                each.remove();
+                failure = assign(each);
+            }
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        if (!all.isEmpty()) {
+            thread.start();
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> assign(PlacedAddress address) throws InterruptedException {
+        renewIfDue(all.subList(0, all.indexOf(address)));
+        Optional<String> other = address.duplicate(ANSWER_TIMEOUT);
+        if (other.isPresent()) {
+            return other;
+        }
+        int seconds = lifetime();
+        if (seconds == 0) {
+            return Optional.of("this node no longer holds the package");
+        }
+        Optional<String> failure = address.assign(seconds);
+        return failure.isPresent() ? failure : address.awaitUnique();
+    }
+
+    /** Returns why this node cannot use the addresses. */
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    /** Returns a conflict with another host that uses one of the addresses. */
+    public Optional<String> conflict() {
+        return conflict;
+    }
+
+    /** Returns what does not work for the addresses, although they are in use. */
+    public List<String> faults() {
+        return all.stream().flatMap(each -> each.faults().stream()).toList();
+    }
+
+    /** Ends the renewal. While the package is being stopped, clients keep their connections as long as no other node can run it. */
+    public void end() throws InterruptedException {
+        synchronized (this) {
+            ended = true;
+        }
+        thread.interrupt(); // it may be waiting for a network response
+        Threads.join(thread, CALL_TIMEOUT);
+        int seconds = lastLifetime();
+        if (seconds > 1) {
+            for (PlacedAddress each : all) {
+                var unused = each.assign(seconds); // if this fails, the address is removed slightly earlier
+            }
+        }
+    }
+
+    /** Ends the renewal, and leaves the addresses on the host without a time limit. Returns the problem. */
+    public Optional<String> makePermanent() throws InterruptedException {
+        end();
+        for (PlacedAddress each : all) {
+            Optional<String> failure = each.assign(PlacedAddress.FOREVER);
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private synchronized int lastLifetime() {
+        return freeAtNanos.isPresent()
+                ? (int) Duration.ofNanos(freeAtNanos.getAsLong() - nanos.getAsLong())
+                                .toSeconds()
+                        - 1
+                : 0;
+    }
+
+    private void keep() {
+        try {
+            for (int round = 0; awaitRenewal(round); round++) {
+                problem = renew(all);
+                if (problem.isEmpty() && round % CONFLICT_ROUNDS == 0) {
+                    findConflict(round == 0);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Waits for the next renewal. The first times and at intervals, announces the addresses to the network before. Returns false when the renewal has ended.
+     */
+    private boolean awaitRenewal(int round) throws InterruptedException {
+        if ((round < ANNOUNCEMENTS || round % REFRESH_ROUNDS == 0) && lifetime() > 0) {
+            for (PlacedAddress each : all) {
+                renewIfDue(all);
+                each.announce(ANSWER_TIMEOUT);
+            }
+        }
+        return !hasEndedWithin(Duration.ofNanos(renewedNanos + RENEWAL_NANOS - nanos.getAsLong()));
+    }
+
+    private synchronized boolean hasEndedWithin(Duration time) throws InterruptedException {
+        long until = nanos.getAsLong() + time.toNanos();
+        for (long rest = time.toNanos(); !ended && rest > 0; rest = until - nanos.getAsLong()) {
+            TimeUnit.NANOSECONDS.timedWait(this, rest);
+        }
+        return ended;
+    }
+
+    /** Waiting for the network for each of several addresses takes longer than their lifetime. The regular renewal reports a failure. */
+    private void renewIfDue(List<PlacedAddress> assigned) throws InterruptedException {
+        if (nanos.getAsLong() - renewedNanos >= RENEWAL_NANOS) {
+            var unused = renew(assigned);
+        }
+    }
+
+    private Optional<String> renew(List<PlacedAddress> assigned) throws InterruptedException {
+        renewedNanos = nanos.getAsLong();
+        for (PlacedAddress each : assigned) {
+            int seconds = lifetime();
+            Optional<String> failure = seconds == 0 ? Optional.empty() : each.assign(seconds);
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Checks for other hosts with the same address. If the first check finds one, that host keeps the address. A later one is reported, and
+     * the address is announced again to bring clients back.
+     */
+    private void findConflict(boolean isFirst) throws InterruptedException {
+        Optional<String> found = Optional.empty();
+        for (PlacedAddress each : all) {
+            renewIfDue(all);
+            Optional<String> other = each.conflict(LATER_ANSWER_TIMEOUT);
+            if (other.isPresent() && !isFirst) {
+                each.announce(ANSWER_TIMEOUT);
+            }
+            found = found.or(() -> other);
+        }
+        if (isFirst) {
+            problem = found;
+        } else {
+            conflict = found;
+        }
+    }
+
+    /** Returns the lifetime of an address in seconds; 0 if this node may no longer hold the package. */
+    private synchronized int lifetime() {
+        long now = nanos.getAsLong();
+        Duration left = free.get();
+        if (left.isZero()) {
+            return 0;
+        }
+        freeAtNanos = OptionalLong.of(now + left.toNanos());
+        return LIFETIME_SECONDS;
+    }
+}

@@ -1,0 +1,89 @@
+package io.arewealive.core.packages.host;
+
+import io.arewealive.core.packages.agents.Resource;
+import io.arewealive.core.packages.rules.ResourceState;
+import io.arewealive.core.process.ExitDescriptions;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.exec.Execution;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Starts, stops and checks a package on this node. */
+public interface PackageControl {
+
+    String name();
+
+    /** Returns whether there is a command {@code fence}. Every script counts as having one. */
+    boolean hasFence();
+
+    /**
+     * Asks for the state of the package, and waits for the answer.
+     *
+     * @param run the run to check; {@link PackageToken#NONE} to look for any part of the package
+     */
+    ResourceState status(NodeExec exec, PackageToken run, Duration timeout) throws InterruptedException;
+
+    /**
+     * Runs a command and waits until it ends.
+     *
+     * @param word the command: {@code start}, {@code stop} or {@code fence}
+     * @param run the run of the package
+     * @param stays whether processes that the command starts may continue after it has ended
+     */
+    Execution call(NodeExec exec, String word, PackageToken run, Duration timeout, boolean stays)
+            throws InterruptedException;
+
+    /**
+     * Returns a shell command that stops the package. It ends with 0 as soon as the status is that of a stopped package, and with 1 if the
+     * stop has failed. With {@code AWA_LOOK} it only checks the status once.
+     */
+    String stopLine(PackageToken run);
+
+    /** Returns a shell command that kills all systemd units of the package and prints their names; empty if it has no unit. */
+    default Optional<String> killLine() {
+        String commands = resources().stream()
+                .flatMap(resource -> resource.killCommand().stream())
+                .map(command -> command + " & ")
+                .collect(Collectors.joining());
+        return resources().stream()
+                .filter(Resource::isUnit)
+                .findFirst()
+                .map(unit -> unit.prelude() + commands + "wait");
+    }
+
+    /** Returns a unit that systemd is still stopping, and for whose stop no operator has set a limit. Asks systemd, and waits briefly. */
+    default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /** Returns what to add to the message about a failed command, if the file suggests a cause; otherwise an empty text. */
+    default String doubt(String word) {
+        return "";
+    }
+
+    /** Describes how a command has ended, as the end of a sentence. */
+    default String describe(String word, Execution execution) {
+        return ExitDescriptions.describe(execution) + (execution.isDone() ? "" : doubt(word));
+    }
+
+    /** Returns why the command {@code fence} is expected to fail, with the remedy. It may read a file, but runs nothing. */
+    default Optional<String> fenceWarning() {
+        return Optional.empty();
+    }
+
+    /** Returns what to add to the message about a failed {@link #stopLine} with this output. */
+    default String describeStop(String output) {
+        String doubt = doubt("stop");
+        return ExitDescriptions.lastLine(output) + (doubt.isEmpty() ? doubt("status") : doubt);
+    }
+
+    /** Logs the output of a start or a stop. Only resources do that, because their passwords are known and can be removed. */
+    default void log(String output) {}
+
+    /** Returns the resources, in the order in which they start; none if the package has commands instead. */
+    default List<Resource> resources() {
+        return List.of();
+    }
+}

@@ -1,0 +1,119 @@
+package io.arewealive.core.packages.host;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.core.base.values.IpPrefix;
+import io.arewealive.core.base.values.OperatingSystem;
+import io.arewealive.core.packages.agents.Resource;
+import io.arewealive.core.packages.agents.ResourceAction;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.settings.PackageSettings;
+import io.arewealive.show.FailureText;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the packages that this node can run: those for which it has a control script, or the right to assign their addresses.
+ */
+public final class PackageControls {
+
+    private static final AsyncLogger LOG = AsyncLogger.of(PackageControls.class);
+    private static final int MAX_RESOURCES = 4_096;
+
+    private final Threads threads;
+    private final PackageSettings settings;
+
+    private final AddressRights rights;
+    private final Map<String, List<String>> logged = new HashMap<>();
+    private final Map<Resource, Map<ResourceAction, Duration>> advisedLimits =
+            Collections.synchronizedMap(new BoundedMap<>(MAX_RESOURCES));
+
+    public PackageControls(Threads threads, PackageSettings settings, NodeExec exec) {
+        this.threads = threads;
+        this.settings = settings;
+
+        this.rights = new AddressRights(exec);
+        if (!OperatingSystem.isLinux()) {
+            LOG.warn("node={} {}", threads.node(), OperatingSystem.needsLinux("failover packages"));
+        }
+    }
+
+    /**
+     * What this node has for a package.
+     *
+     * @param control empty if this node cannot or may not run it
+     * @param defect why it cannot run, if this node has its control script or is named for it
+     * @param fenceWarning why its fence command is expected to fail, if that would be called
+     */
+    public record Found(Optional<PackageControl> control, Optional<String> defect, Optional<String> fenceWarning) {
+        public static final Found NOTHING = new Found(Optional.empty(), Optional.empty(), Optional.empty());
+
+        /** Returns its systemd units, as in {@code systemd:nginx}. */
+        public List<String> units() {
+            return control.stream()
+                    .flatMap(each -> each.resources().stream())
+                    .filter(Resource::isUnit)
+                    .map(Resource::agent)
+                    .toList();
+        }
+    }
+
+    public Found find(String name, PackageDefinition definition) {
+        Optional<ControlScript> script = Optional.empty();
+        Optional<String> defect;
+        try {
+            OperatingSystem.requireLinux("failover packages");
+            if (definition.scripted() && settings.scripts().isPresent()) {
+                script = ControlScript.find(settings.scripts().get(), name, threads.node());
+            }
+            defect = script.flatMap(ControlScript::refusal);
+        } catch (IOException | RuntimeException e) { // whatever a file contains, it affects only its package
+            defect = Optional.of(FailureText.firstLine(e));
+        }
+        boolean isMissing = definition.scripted() && script.isEmpty();
+        Optional<String> refusal = defect.or(() -> isMissing ? Optional.empty() : refusal(definition));
+        log(
+                name,
+                refusal.map(why -> List.of("it cannot run on this node: " + why))
+                        .orElse(script.map(ControlScript::warnings).orElse(List.of())));
+        if (isMissing || refusal.isPresent()) {
+            boolean isExpected = definition.nodes().isEmpty()
+                    ? definition.scripted() || definition.prefer().contains(threads.node())
+                    : definition.nodes().contains(threads.node());
+            return new Found(Optional.empty(), isExpected ? refusal : defect, Optional.empty());
+        }
+        PackageControl control = script.<PackageControl>map(each ->
+                        each.resources().isEmpty() ? each : new ResourceControl(each, definition, advisedLimits))
+                .orElseGet(() -> new AddressOnlyControl(name));
+        boolean isFenceCalled = settings.fenceFile().isEmpty() && !definition.watchdog();
+        return new Found(
+                Optional.of(control), Optional.empty(), isFenceCalled ? control.fenceWarning() : Optional.empty());
+    }
+
+    /**
+     * Returns why the addresses of a package are not allowed. Any client may write definitions, so the configuration of this node limits
+     * which addresses of its host they can change.
+     */
+    private Optional<String> refusal(PackageDefinition definition) {
+        return definition.addresses().stream()
+                .filter(each ->
+                        !IpPrefix.contain(settings.networks(), each.prefix().address()))
+                .findFirst()
+                .map(each -> "its address " + each.prefix().ip() + " is in no network that this node allows;"
+                        + " add its network to awa.packages.networks, and restart the node")
+                .or(() -> definition.addresses().isEmpty() ? Optional.empty() : rights.refusal());
+    }
+
+    private void log(String name, List<String> warnings) {
+        if (!warnings.equals(logged.put(name, warnings))) {
+            warnings.forEach(each -> LOG.warn("node={} package {}: {}", threads.node(), name, each));
+        }
+    }
+}

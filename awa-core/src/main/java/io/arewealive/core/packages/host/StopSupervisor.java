@@ -1,0 +1,391 @@
+package io.arewealive.core.packages.host;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.process.guard.CrashNotifier;
+import io.arewealive.core.process.guard.GuardEndpoint;
+import io.arewealive.core.process.guard.ShellFinder;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Controls a shell outside this process that stops its packages: on request, when the permission to run them expires, and when this process
+ * has ended. It can be used until its secret is revealed: after it has sent the secret, or has been killed, it must be replaced.
+ * Thread-safe.
+ */
+public final class StopSupervisor implements AutoCloseable {
+
+    private static final AsyncLogger LOG = AsyncLogger.of(StopSupervisor.class);
+    private static final Path UPTIME = Path.of("/proc/uptime");
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration EXIT_GRACE = Duration.ofMillis(200);
+
+    /** The file with the process id of the shell. */
+    static final String PID = "pid";
+    /** Tells the shell of an earlier start to hand over packages that it could not stop. */
+    static final String SUCCESSOR_MARK = "next";
+
+    /** Ends the name of the file with the value of /proc/uptime, in hundredths of a second, until which a stop may continue. */
+    static final String EXTENSION = "extension";
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int HUNDREDTHS = 100;
+
+    private final String secret = CrashNotifier.newSecret();
+    private final Path directory;
+    private final String here;
+    private final Process process;
+    private final Map<String, CompletableFuture<String>> expected = new ConcurrentHashMap<>();
+    private List<GuardEndpoint> successors = List.of();
+    private volatile boolean hasExpired;
+
+    /**
+     * Starts the shell.
+     *
+     * @param directory an existing directory that no other shell uses
+     * @param here identifies the packages of this start of this node among all on this host, including those of other clusters
+     * @throws IOException if the host has no suitable shell
+     */
+    public StopSupervisor(Threads threads, Path directory, String here) throws IOException {
+        this.directory = directory;
+        this.here = here;
+        if (!Files.isReadable(UPTIME)) {
+            throw new IOException("failover packages require " + UPTIME + "; mount /proc");
+        }
+        this.process = ShellFinder.ofDefaultPath()
+                .inheritingEnvironment()
+                .start(
+                        "awa-packages of " + threads.node(),
+                        StopSupervisor.class,
+                        "stop-supervisor.sh",
+                        directory.toString(),
+                        ProcessBuilder.Redirect.PIPE);
+        threads.single("awa-stop-replies-" + threads.node(), () -> listen(threads.node()))
+                .start();
+        Files.writeString(directory.resolve(PID), process.pid() + "", US_ASCII);
+        Files.deleteIfExists(directory.resolve(SUCCESSOR_MARK));
+        ask("watch", here, secret);
+    }
+
+    /**
+     * The runs on this node that stop before another one.
+     *
+     * @param first the {@link PackageToken#started} file of each
+     * @param limit how long the stop waits for them
+     */
+    public record Order(List<Path> first, Duration limit) {
+        public static final Order NONE = new Order(List.of(), Duration.ZERO);
+    }
+
+    /** Sets for which runs the stop of a registered package waits. They may belong to the other supervisor of this node. */
+    public void setOrder(long token, Order order) throws IOException {
+        String files = order.first().stream()
+                .map(file -> " " + directory.relativize(file))
+                .collect(Collectors.joining());
+        send("after " + token + " " + order.limit().toMillis() / 10 + files + "\n");
+    }
+
+    /** Returns the digest of the secret that proves that the packages are stopped. It is published in advance. */
+    public String exitProofDigest() {
+        return CrashNotifier.digestOf(secret);
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Returns whether the permission has expired. The shell then stops all packages, and reads no further command. */
+    public boolean hasExpired() {
+        return hasExpired;
+    }
+
+    /** Returns whether the shell keeps running. One that no longer responds because its work is done gets a moment to end. */
+    public boolean keepsRunning() throws InterruptedException {
+        return !process.waitFor(EXIT_GRACE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Registers the stop command of a package. Must be called before the package is started.
+     *
+     * @param trouble the secret of this run that the shell sends if it cannot stop the package after the end of this process
+     * @param stop a shell command without line breaks that ends with 0 when the package is stopped
+     * @param limit the time limit for the command
+     * @throws IOException if the shell does not confirm it
+     */
+    public void register(long token, Duration limit, String trouble, String stop) throws IOException {
+        ask("held", token + "", stopArguments(limit, trouble, stop));
+    }
+
+    /** Changes what was {@linkplain #register registered}, without waiting for a shell that may be busy stopping packages. */
+    public void replaceStop(long token, Duration limit, String trouble, String stop) throws IOException {
+        send("held " + token + " " + stopArguments(limit, trouble, stop) + "\n");
+    }
+
+    private static String stopArguments(Duration limit, String trouble, String stop) throws IOException {
+        if (stop.contains("\n")) {
+            throw new IOException("the stop command contains a line break");
+        }
+        return Math.max(1, limit.toSeconds()) + " " + trouble + " " + stop;
+    }
+
+    /**
+     * Extends the permission to run all packages. The supplier is called after the clock has been read, so that a pause between the two
+     * shortens the permission and does not extend it.
+     *
+     * @param time returns the duration; empty if the previous permission remains valid
+     * @return whether there was a new duration
+     */
+    public boolean extendPermission(Supplier<Optional<Duration>> time) throws IOException {
+        long now = uptime();
+        Optional<Duration> more = time.get();
+        if (more.isPresent()) {
+            ask("until", now + more.get().toMillis() / 10 + "", "");
+        }
+        return more.isPresent();
+    }
+
+    /** Returns the hundredths of a second since the host was started. */
+    static long uptime() throws IOException {
+        String seconds = Files.readString(UPTIME, US_ASCII).split(" ", -1)[0];
+        return Math.round(Double.parseDouble(seconds) * HUNDREDTHS);
+    }
+
+    /**
+     * Stops a package and all its processes.
+     *
+     * @param limit the time limit that was registered
+     * @return the exit code of the stop command
+     */
+    public int stop(long token, Duration limit) throws IOException, InterruptedException {
+        return stop(token, limit, () -> {});
+    }
+
+    /** What the caller does about once a second while it waits for a stop. */
+    @FunctionalInterface
+    public interface Poll {
+        void run() throws InterruptedException;
+    }
+
+    /** Like {@link #stop(long, Duration)}, for a stop that may be {@linkplain #extendStop extended}. */
+    public int stop(long token, Duration limit, Poll poll) throws IOException, InterruptedException {
+        var stopped = expect("stopped " + token);
+        ask("stop", token + "", "");
+        long until = uptime() + limit.toMillis() / 10;
+        while (!isDoneWithin(stopped, POLL_INTERVAL)
+                && uptime() < Math.max(until, extendedUntil(token)) + ANSWER_TIMEOUT.toMillis() / 10) {
+            poll.run();
+        }
+        return Integer.parseInt(await(stopped, Duration.ZERO));
+    }
+
+    private static boolean isDoneWithin(CompletableFuture<String> answer, Duration time) throws InterruptedException {
+        try {
+            String unused = answer.get(time.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException | ExecutionException e) {
+            return answer.isDone();
+        }
+    }
+
+    /**
+     * Lets a stop in progress continue beyond its time limit. It is a file, because the stop command reads it, too. The clock is read first, so
+     * that a pause cannot add to the time.
+     *
+     * @param time returns the time from now; zero leaves the deadline as it is
+     */
+    public void extendStop(long token, Supplier<Duration> time) throws IOException {
+        long now = uptime();
+        Duration more = time.get();
+        if (!more.isZero()) {
+            writeUptime(mark(token, EXTENSION), now + more.toMillis() / 10);
+        }
+    }
+
+    /** Writes in place and with a fixed length, so that no reader finds the file empty. */
+    private static void writeUptime(Path file, long hundredths) throws IOException {
+        Files.writeString(
+                file,
+                String.format(Locale.ROOT, "%18d%n", hundredths),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+    }
+
+    /**
+     * Registers the shell command that kills the units of a package whose stop is late. By default, the deadline is the expiry of the
+     * permission plus the time limit of the stop.
+     */
+    public void registerKill(long token, String command) throws IOException {
+        ask("kill", token + "", KILL_TIMEOUT.toSeconds() + " " + command);
+    }
+
+    /** Sets the time from now after which the units are killed, or cancels the kill. The clock is read first, so that a pause adds no time. */
+    public void setKillDeadline(long token, Supplier<Optional<Duration>> time) throws IOException {
+        long now = uptime();
+        writeUptime(
+                mark(token, "deadline"),
+                time.get().map(left -> Math.max(1, now + left.toMillis() / 10)).orElse(0L));
+    }
+
+    /** Returns the names of the units that were killed at the deadline. */
+    public List<String> killedUnits(long token) {
+        try {
+            return Files.readString(mark(token, "killed")).strip().lines().toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns whether the extension of a stop still lasts. */
+    public boolean isExtended(long token) throws IOException {
+        return uptime() < extendedUntil(token);
+    }
+
+    private long extendedUntil(long token) {
+        try {
+            return Long.parseLong(
+                    Files.readString(mark(token, EXTENSION), US_ASCII).strip());
+        } catch (IOException | NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /** Returns how long ago this shell, or the one that it replaces, first found a registered package stopped. */
+    public Optional<Duration> stoppedFor(long token) {
+        try {
+            long since = Long.parseLong(
+                    Files.readString(mark(token, "stopped"), US_ASCII).strip());
+            return Optional.of(Duration.ofMillis((uptime() - since) * 10));
+        } catch (IOException | NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the end of the output of the last stop command. */
+    public String output(long token) {
+        try {
+            byte[] all = Files.readAllBytes(directory.resolve(token + ".log"));
+            int from = Math.max(0, all.length - 16 * 1024);
+            return new String(all, from, all.length - from, UTF_8);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Removes a stopped package. */
+    public void unregister(long token) throws IOException {
+        ask("free", token + "", "");
+    }
+
+    /** Sets the nodes that are notified when the packages are stopped. */
+    public synchronized void notifySuccessors(List<GuardEndpoint> whom) throws IOException {
+        List<GuardEndpoint> now =
+                whom.stream().filter(GuardEndpoint::isSafeForShell).limit(16).toList();
+        if (!now.equals(successors) && !now.isEmpty()) {
+            String all = now.stream().map(GuardEndpoint::toString).collect(Collectors.joining(" "));
+            ask("tell", all.substring(0, all.indexOf(' ')), all.substring(all.indexOf(' ') + 1));
+            successors = now;
+        }
+    }
+
+    /** Returns the prefix of the mark in the environment of all processes of a package; the number of the run follows. */
+    public String here() {
+        return here;
+    }
+
+    /** Returns the path of a file of a run: the mark that forbids its start, the process id of the start, or the addresses. */
+    public Path mark(long token, String end) {
+        return directory.resolve(token + "." + end);
+    }
+
+    private void ask(String word, String first, String rest) throws IOException {
+        var answer = expect("ok " + word + " " + first);
+        send(word + " " + first + (rest.isEmpty() ? "" : " " + rest) + "\n");
+        try {
+            String unused = await(answer, ANSWER_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private CompletableFuture<String> expect(String beginning) {
+        return expected.computeIfAbsent(beginning, unused -> new CompletableFuture<>());
+    }
+
+    private String await(CompletableFuture<String> answer, Duration most) throws IOException, InterruptedException {
+        try {
+            return answer.get(most.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException("the stop supervisor does not respond", e);
+        } catch (ExecutionException e) {
+            throw new IOException("the stop supervisor has exited", e);
+        }
+    }
+
+    private synchronized void send(String lines) throws IOException {
+        OutputStream pipe = process.getOutputStream();
+        pipe.write(lines.getBytes(UTF_8));
+        pipe.flush();
+    }
+
+    private void listen(String node) {
+        try (BufferedReader lines = process.inputReader(UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.equals("expired")) {
+                    hasExpired = true;
+                    LOG.warn(
+                            "node={} stops its packages, because a lease was not renewed in time; the status names the cause if it persists",
+                            node);
+                }
+                String[] words = line.split(" ", -1);
+                boolean stopped = words[0].equals("stopped") && words.length > 2;
+                String beginning = stopped ? "stopped " + words[1] : line.strip();
+                Optional.ofNullable(expected.remove(beginning))
+                        .ifPresent(future -> future.complete(stopped ? words[2] : ""));
+            }
+        } catch (IOException e) {
+            // the shell has ended
+        } finally {
+            expected.values().forEach(future -> future.completeExceptionally(new IOException("it has ended")));
+        }
+    }
+
+    /** Closes the pipe to the shell. It then stops the remaining packages, as if this process had ended. */
+    public void abandon() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            // already ended
+        }
+    }
+
+    /** Ends the shell. Call it when no packages are registered. */
+    @Override
+    public void close() {
+        try {
+            ask("bye", "", "");
+        } catch (IOException e) {
+            // already ended
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.arewealive.core.packages.records;
+
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.failover.leadership.rules.LeadershipEnd;
+import io.arewealive.core.packages.records.Presence.State;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeStatus;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Derives the {@link Presence} of a node of an earlier version, which writes only its leadership and its reports.
+ *
+ * @param leadership the leadership of the package
+ * @param stored the presences that are stored
+ */
+record ImpliedPresence(
+        PackageDefinition definition, LeadershipState leadership, Collection<Presence> stored, List<NodeStatus> nodes) {
+
+    /** Returns where the package may run although no stored presence says so. */
+    Optional<Presence> find(Optional<PackageReport> report) {
+        return report.filter(last -> last.mayRun() && isUnrecorded(last.token()) && !wasReleased(last))
+                .map(this::of)
+                .or(() -> leadership
+                        .held()
+                        .filter(held -> definition.freezes() && isUnrecorded(held.lease()) && isEarlierVersion(held))
+                        .filter(held -> report.filter(last -> last.token() == held.lease())
+                                .isEmpty())
+                        .map(this::of));
+    }
+
+    private boolean isUnrecorded(long token) {
+        return stored.stream().noneMatch(each -> each.run().token() == token);
+    }
+
+    private boolean isEarlierVersion(HeldLease held) {
+        return stored.stream()
+                .noneMatch(each ->
+                        each.node().equals(held.holder().node()) && each.host().incarnation() != 0);
+    }
+
+    private Optional<HeldLease> leaseOf(PackageReport report) {
+        return leadership.held().filter(held -> held.lease() == report.token());
+    }
+
+    /** A lease ends before its time only when the package is stopped. */
+    private boolean wasReleased(PackageReport report) {
+        return report.state() != PackageState.BLOCKED
+                && leaseOf(report).isEmpty()
+                && leadership
+                        .before()
+                        .filter(former ->
+                                former.name().equals(report.node()) && former.end() != LeadershipEnd.LEASE_EXPIRED)
+                        .isPresent();
+    }
+
+    private Presence of(PackageReport report) {
+        Optional<NodeId> id = leaseOf(report)
+                .map(held -> held.holder().node())
+                .or(() -> nodes.stream()
+                        .filter(node -> node.name().equals(report.node()))
+                        .map(NodeStatus::id)
+                        .findFirst());
+        Presence presence = started(
+                id.orElse(new NodeId(new UUID(0, 0))),
+                report.node(),
+                report.token(),
+                report.stoppedDigest(),
+                report.stopFailureDigest());
+        if (report.state() == PackageState.BLOCKED) {
+            presence =
+                    presence.in(State.STOP_FAILED).withProblem(report.problem().orElse("it cannot be stopped"));
+        }
+        return id.isPresent() ? presence : presence.detached();
+    }
+
+    private Presence of(HeldLease held) {
+        return started(
+                held.holder().node(),
+                held.holder().name(),
+                held.lease(),
+                held.holder().exitProofDigest(),
+                "");
+    }
+
+    private Presence started(NodeId id, String name, long token, String stoppedDigest, String failureDigest) {
+        return new Presence(
+                new Presence.Host(id, name, "", 0),
+                State.STARTED,
+                0,
+                new Presence.Run(
+                        token,
+                        definition.freezes(),
+                        definition.fences(),
+                        HostGuard.NONE,
+                        stoppedDigest,
+                        failureDigest));
+    }
+}

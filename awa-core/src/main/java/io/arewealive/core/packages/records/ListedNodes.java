@@ -1,0 +1,89 @@
+package io.arewealive.core.packages.records;
+
+import io.arewealive.core.records.RecordBuilder;
+import io.arewealive.core.records.RecordFields;
+import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.records.RecordType;
+import io.arewealive.core.records.RecordUpdates.Change;
+import io.arewealive.kv.KvWrite;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The ids of the nodes that the definition and the desired state of a package list by name. A name means the node with its id as long as that
+ * exists, so the lists follow a rename. After a deletion it means whichever node has the name, so they also match a replacement.
+ *
+ * @param ids by the name in the lists
+ */
+public record ListedNodes(Map<String, NodeId> ids) {
+    /** The records, by the name of the package. */
+    public static final RecordType<ListedNodes> RECORDS = RecordType.in(
+                    PackageRecords.DIRECTORY,
+                    (ListedNodes each, RecordBuilder fields) ->
+                            fields.putObject("ids", nested -> new TreeMap<>(each.ids()).forEach(nested::put)),
+                    fields -> read(fields.object("ids")))
+            .named("nodes");
+
+    private static final ListedNodes NONE = new ListedNodes(Map.of());
+
+    /** Copies the map. */
+    public ListedNodes {
+        ids = Map.copyOf(ids);
+    }
+
+    private static ListedNodes read(RecordFields ids) {
+        return new ListedNodes(ids.names().stream().collect(Collectors.toMap(name -> name, ids::node)));
+    }
+
+    public static ListedNodes of(String packageName, RecordSnapshot records) {
+        return records.find(RECORDS, packageName).orElse(NONE);
+    }
+
+    /** Returns the function from a listed name to the current name of that node. */
+    public UnaryOperator<String> currentNames(ClusterStatus status) {
+        return listed -> status.nodes().stream()
+                .filter(row -> row.id().equals(ids.get(listed)))
+                .map(NodeStatus::name)
+                .findFirst()
+                .orElse(listed);
+    }
+
+    /** Returns the write that stores the current names in the lists, and their ids here; empty if nothing has changed. */
+    public static Optional<Change> update(PackageView view) {
+        String name = view.name();
+        RecordSnapshot records = view.records();
+        ListedNodes stored = of(name, records);
+        PackageDefinition definition = view.definition().renamed(stored.currentNames(view.status()));
+        DesiredPackageState desired = view.desired().renamed(stored.currentNames(view.status()));
+        Set<String> listed = new HashSet<>(definition.nodes());
+        listed.addAll(definition.prefer());
+        listed.addAll(desired.ban().keySet());
+        desired.move().ifPresent(listed::add);
+        var next = new ListedNodes(view.status().nodes().stream()
+                .filter(row -> listed.contains(row.name()))
+                .collect(Collectors.toMap(NodeStatus::name, NodeStatus::id, (first, second) -> first)));
+        if (next.equals(stored) && definition.equals(view.definition()) && desired.equals(view.desired())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Change(
+                writeIfChanged(view, PackageRecords.DEFINITIONS, view.definition(), definition),
+                writeIfChanged(view, PackageRecords.DESIRED_STATES, view.desired(), desired),
+                RECORDS.writeAt(records.revision(RECORDS, name), name, next)));
+    }
+
+    /** Each write of these records begins a round of probes. */
+    private static <T> KvWrite writeIfChanged(PackageView view, RecordType<T> type, T stored, T next) {
+        long revision = view.records().revision(type, view.name());
+        return next.equals(stored)
+                ? new KvWrite.RequireRevision(type.key(view.name()), revision)
+                : type.writeAt(revision, view.name(), next);
+    }
+}

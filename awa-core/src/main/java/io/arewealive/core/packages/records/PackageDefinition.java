@@ -1,0 +1,167 @@
+package io.arewealive.core.packages.records;
+
+import io.arewealive.core.base.values.IpPrefix;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The definition of a package, which applies to all nodes.
+ *
+ * @param start the time limit for a start
+ * @param stop the time limit for a stop, including the final status check. If it is unknown whether a node has ended, other nodes wait that
+ *     much longer
+ * @param status the time limit for a status check
+ * @param pace the interval between status checks
+ * @param prefer the names of the preferred nodes, in descending order
+ * @param failback whether the package returns to a preferred node when that is available again
+ * @param restarts how often a failed package is restarted on its node before another node takes over
+ * @param addresses the addresses at which clients reach the package, whichever node runs it
+ * @param scripted whether there is a control script; a package without one consists only of its addresses
+ * @param nodes the names of the nodes that may run the package; empty for all that can
+ * @param constraints the relations to other packages
+ * @param freezes whether the package continues without a quorum, in which case no other node takes over
+ * @param fences whether the control script can ensure that another node does not run the package
+ * @param watchdog whether a host resets itself if it does not stop the package in time
+ * @param agentsFirst whether the watchdog is only the last resort after the fence agents
+ * @param ignoresLink whether the package stays on a node whose network interface for an address has no link
+ * @param ping an address that a node must reach for its link to count as working
+ */
+public record PackageDefinition(
+        Duration start,
+        Duration stop,
+        Duration status,
+        Duration pace,
+        List<String> prefer,
+        boolean failback,
+        RestartLimit restarts,
+        List<ServiceAddress> addresses,
+        boolean scripted,
+        List<String> nodes,
+        PlacementConstraints constraints,
+        boolean freezes,
+        boolean fences,
+        boolean watchdog,
+        boolean agentsFirst,
+        boolean ignoresLink,
+        Optional<IpPrefix> ping) {
+
+    /** The defaults for control scripts. */
+    public static final PackageDefinition DEFAULT = new PackageDefinition(
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(20),
+            Duration.ofSeconds(4),
+            List.of(),
+            false,
+            RestartLimit.NONE,
+            List.of(),
+            true,
+            List.of(),
+            PlacementConstraints.NONE,
+            false,
+            false,
+            false,
+            false,
+            false,
+            Optional.empty());
+
+    private static final int PREFERRED = 1_000;
+
+    /** The shortest {@link #stopAllowance}. */
+    static final Duration ADDRESSES_REMOVED = Duration.ofMillis(150);
+
+    private static final Duration UNIT_STOP = Duration.ofSeconds(100);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    /** Copies the lists. */
+    public PackageDefinition {
+        prefer = List.copyOf(prefer);
+        addresses = List.copyOf(addresses);
+        nodes = List.copyOf(nodes);
+    }
+
+    /**
+     * Returns the definition of a package that consists only of addresses.
+     *
+     * @param nodes the names of the nodes that may run it, in order of preference; empty for all that can
+     */
+    public static PackageDefinition of(
+            List<ServiceAddress> addresses,
+            List<String> nodes,
+            PlacementConstraints constraints,
+            boolean ignoresLink,
+            Optional<IpPrefix> ping) {
+        return new PackageDefinition(
+                SECOND,
+                Duration.ZERO,
+                SECOND,
+                SECOND,
+                nodes,
+                false,
+                RestartLimit.NONE,
+                addresses,
+                false,
+                nodes,
+                constraints,
+                false,
+                false,
+                false,
+                false,
+                ignoresLink,
+                ping);
+    }
+
+    /**
+     * Returns how long other nodes wait for the stop after the leadership of the previous node has expired: the time limit of the stop, and
+     * the time to start its programs.
+     */
+    public Duration stopAllowance() {
+        return scripted ? stop.plus(SECOND) : ADDRESSES_REMOVED;
+    }
+
+    /** Returns whether a stop may become a {@link SlowStop}. A limit below the default for a unit was chosen by an operator. */
+    public boolean mayStopSlowly() {
+        return scripted && stop.compareTo(UNIT_STOP) >= 0;
+    }
+
+    /** Returns how long a move to another node should take at most. */
+    public Duration longestMove() {
+        return stopAllowance().plus(start);
+    }
+
+    /** Returns a copy with other names for the nodes that it lists. */
+    public PackageDefinition renamed(UnaryOperator<String> names) {
+        return new PackageDefinition(
+                start,
+                stop,
+                status,
+                pace,
+                prefer.stream().map(names).toList(),
+                failback,
+                restarts,
+                addresses,
+                scripted,
+                nodes.stream().map(names).toList(),
+                constraints,
+                freezes,
+                fences,
+                watchdog,
+                agentsFirst,
+                ignoresLink,
+                ping);
+    }
+
+    /** Returns the priority of a node in the election. */
+    public int priorityOf(String node) {
+        int place = prefer.indexOf(node);
+        return place < 0 ? 0 : PREFERRED - place;
+    }
+
+    /** Says what it means that a node reports its link as down. */
+    public String describeLinkLoss() {
+        return ping.map(each -> each.ip() + " does not answer, or ").orElse("")
+                + "the network interface for its address has no link";
+    }
+}

@@ -1,0 +1,33 @@
+package io.arewealive.core.packages.records;
+
+import java.time.Duration;
+
+/**
+ * Limits how often a failed package is restarted on its node before another node takes over.
+ *
+ * @param most the number of restarts
+ * @param expiry the counter is reset after this time without a failure
+ */
+public record RestartLimit(int most, Duration expiry) {
+
+    /** Another node takes over at the first failure. */
+    public static final RestartLimit NONE = new RestartLimit(0, Duration.ofHours(1));
+
+    /** Counts restarts. Not thread-safe. */
+    public final class Count {
+        private int done;
+
+        /**
+         * Counts a failure.
+         *
+         * @param ran the time since the last start
+         * @return whether the package is restarted on this node
+         */
+        public boolean isLeft(Duration ran) {
+            if (ran.compareTo(expiry) >= 0) {
+                done = 0;
+            }
+            return done++ < most;
+        }
+    }
+}

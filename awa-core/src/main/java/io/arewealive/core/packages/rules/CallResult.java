@@ -1,0 +1,48 @@
+package io.arewealive.core.packages.rules;
+
+import java.util.Optional;
+
+/**
+ * The result of a {@link PackageDecision.Call}.
+ *
+ * @param message what went wrong, for operators; empty after a success
+ */
+public record CallResult(Kind kind, String message) {
+    public static final CallResult OK = new CallResult(Kind.OK, "");
+
+    /** The message is stored, and ends with the output of a script. */
+    private static final int MAX_MESSAGE = 1_000;
+
+    public enum Kind {
+        OK,
+        /** A check has found a fault for which the package is not stopped, or the status command of a probe cannot be run. */
+        IMPAIRED,
+        /** The status command of a probe has said neither that the package runs nor that it is stopped. */
+        INCONCLUSIVE,
+        FAILED,
+        /** This host cannot run the package. If a probe says so, it has also found the package stopped. */
+        UNFIT,
+        /** The stop supervisor has ended the run, because its permission came too late. That is no failure of the package. */
+        SUPERSEDED
+    }
+
+    public CallResult {
+        message = message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE) + "…";
+    }
+
+    public static CallResult impaired(String message) {
+        return new CallResult(Kind.IMPAIRED, message);
+    }
+
+    public static CallResult failed(String message) {
+        return new CallResult(Kind.FAILED, message);
+    }
+
+    boolean isOk() {
+        return kind == Kind.OK;
+    }
+
+    Optional<String> problem() {
+        return isOk() ? Optional.empty() : Optional.of(message);
+    }
+}

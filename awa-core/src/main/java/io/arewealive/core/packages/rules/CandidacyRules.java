@@ -1,0 +1,178 @@
+package io.arewealive.core.packages.rules;
+
+import io.arewealive.core.packages.records.PackageView;
+import io.arewealive.core.packages.records.Presence;
+import io.arewealive.failover.LeadershipOptions;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Decides when this node joins the election for a package, leaves it, and hands the package over. Not thread-safe. */
+public final class CandidacyRules {
+    /** How long a closing node waits for dependent packages, beyond the time that their stops may take. */
+    public static final Duration CLOSE_MARGIN = Duration.ofSeconds(5);
+
+    private static final Duration PREFERRED_NODE_DELAY = Duration.ofSeconds(5);
+
+    /** When this node first saw a reason to move, and whether it has acted on it. */
+    private record PendingMove(String reason, long sinceNanos, boolean done) {}
+
+    /** When the pause after a failure on this node began, and the revision of the desired state then. */
+    private record Failure(long nanos, long desiredRevision) {}
+
+    private final MaintenanceMove maintenanceMove = new MaintenanceMove();
+
+    /** The packages before this one that its current run depends on. One that is defined later counts from its own start. */
+    private final Set<String> obeyedPredecessors = new HashSet<>();
+
+    private Optional<Failure> failure = Optional.empty();
+    private Optional<PendingMove> move = Optional.empty();
+    private OptionalLong wantedNanos = OptionalLong.empty();
+    private OptionalLong closingNanos = OptionalLong.empty();
+    private long resignedToken;
+    private boolean isEnding;
+
+    /**
+     * Evaluates the candidacy.
+     *
+     * @param hasRun whether this node has begun a run, and has not ended it
+     * @param isFit whether nothing on this node itself speaks against running the package
+     */
+    void decide(PackageStep step, boolean hasRun, boolean isFit) {
+        PackageView view = step.view();
+        if (!view.desired().run()) {
+            wantedNanos = OptionalLong.empty();
+        }
+        if (step.local().isClosing() && closingNanos.isEmpty()) {
+            closingNanos = OptionalLong.of(step.nanos());
+        }
+        maintenanceMove.observe(step, hasRun);
+        observePredecessors(step, hasRun);
+        Optional<LeadershipOptions> options = isFit
+                        && view.isDefined()
+                        && closingNanos.isEmpty()
+                        && !isBlockedOnEarlierVersion(step)
+                        && (hasRun || !isMovedHereTooSoon(step))
+                ? step.placement().options(view.name(), maintenanceMove.mayReturn(), obeyedPredecessors::contains)
+                : Optional.empty();
+        Optional<PackageDecision.Enter> entered = step.local().candidacy();
+        if (entered.isEmpty()) {
+            options.filter(any -> !hasRun && mayEnter(step))
+                    .ifPresent(each -> step.decide(new PackageDecision.Enter(view.definition(), each)));
+        } else if (options.isEmpty() || (!hasRun && !entered.get().definition().equals(view.definition()))) {
+            // A running package is stopped as it was started. A new definition applies from the next start.
+            if (haveFollowersStopped(step, hasRun)) {
+                giveUp(step, new PackageDecision.Leave());
+            }
+        } else {
+            if (!entered.get().options().equals(options.get())) {
+                step.decide(new PackageDecision.Enter(entered.get().definition(), options.get()));
+            }
+            moveIfNeeded(step, hasRun);
+        }
+    }
+
+    private void observePredecessors(PackageStep step, boolean hasRun) {
+        Set<String> all = step.placement().relations().predecessors(step.view().name());
+        obeyedPredecessors.retainAll(all);
+        all.stream()
+                .filter(each -> !hasRun || step.placement().hasStarted(each))
+                .forEach(obeyedPredecessors::add);
+    }
+
+    /** The holder would stop the package for a candidate that does not claim it yet, and would not repeat the move. */
+    private boolean isMovedHereTooSoon(PackageStep step) {
+        return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
+                                && last.desiredRevision() != step.desiredRevision())
+                        .isPresent()
+                && step.view().desired().move().equals(Optional.of(step.self().name()));
+    }
+
+    /** Such a node ends the blocked state only while the package has no holder. */
+    private static boolean isBlockedOnEarlierVersion(PackageStep step) {
+        return step.view().implied().filter(Presence::isStray).isPresent();
+    }
+
+    /** A candidate releases the lease of its former process, so the package must be recorded as stopped or kept before. */
+    private boolean mayEnter(PackageStep step) {
+        if (step.isKeptHere()) {
+            return !step.local().hasFormerSupervisor();
+        }
+        if (step.view().mayRunHere()
+                || step.local().hasFormerSupervisor()
+                || (step.view().definition().scripted()
+                        && !step.hasReported(step.self().id()))) {
+            return false;
+        }
+        wantedNanos = OptionalLong.of(wantedNanos.orElse(step.nanos()));
+        return step.hasElapsed(wantedNanos.getAsLong(), PREFERRED_NODE_DELAY)
+                || !step.placement().isBetterNodeComing(step.view().name());
+    }
+
+    private boolean haveFollowersStopped(PackageStep step, boolean hasRun) {
+        String name = step.view().name();
+        if (closingNanos.isPresent() && step.placement().isFollowerStoppingSlowly(name)) {
+            closingNanos = OptionalLong.of(step.nanos());
+        }
+        boolean isOverdue = closingNanos.isPresent()
+                && step.hasElapsed(
+                        closingNanos.getAsLong(),
+                        step.placement().relations().longestWait(name).plus(CLOSE_MARGIN));
+        isEnding = hasRun && !isOverdue && step.placement().isNeeded(name);
+        return !isEnding;
+    }
+
+    /** Hands the package over once for each reason, but not while it could not start on the other node. */
+    private void moveIfNeeded(PackageStep step, boolean hasRun) {
+        Optional<PackageRules.Move> wanted =
+                step.placement().findMove(step.view().name());
+        isEnding = false;
+        if (wanted.isEmpty()) {
+            move = Optional.empty();
+        } else if (lease(step).isPresent()) {
+            PendingMove pending = move.filter(
+                            each -> each.reason().equals(wanted.get().reason()))
+                    .orElse(new PendingMove(wanted.get().reason(), step.nanos(), false));
+            boolean isDue = !pending.done()
+                    && step.hasElapsed(pending.sinceNanos(), wanted.get().steady())
+                    && step.isStoppedElsewhere()
+                    && haveFollowersStopped(step, hasRun);
+            move = Optional.of(isDue ? new PendingMove(pending.reason(), step.nanos(), true) : pending);
+            if (isDue) {
+                resign(step, wanted.get().rest());
+            }
+        }
+    }
+
+    /** A package that has failed here is not moving away for the maintenance, and does not return. */
+    void runFailed() {
+        maintenanceMove.end();
+    }
+
+    void resign(PackageStep step, Duration pause) {
+        if (pause.equals(PackageRules.FAILURE_PAUSE)) {
+            failure = Optional.of(new Failure(step.nanos(), step.desiredRevision()));
+        }
+        giveUp(step, new PackageDecision.Resign(pause));
+    }
+
+    private void giveUp(PackageStep step, PackageDecision how) {
+        step.local().lease().ifPresent(lease -> resignedToken = lease.token());
+        step.decide(how);
+    }
+
+    /** Returns the leadership of this node, unless it is giving it up. */
+    Optional<LocalNode.Lease> lease(PackageStep step) {
+        return step.local()
+                .lease()
+                .filter(lease -> lease.token() != resignedToken
+                        && step.local().candidacy().isPresent());
+    }
+
+    /** Returns whether the package waits with its stop for the packages that depend on it. They learn that from its report. */
+    boolean isEnding() {
+        return isEnding;
+    }
+}

@@ -1,0 +1,55 @@
+package io.arewealive.core.packages.rules;
+
+import io.arewealive.core.packages.records.HostFacts;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The nodes to which a healthy package can move together with its group. All nodes get the same answers.
+ *
+ * @param group the packages that run together; the first chooses the node
+ */
+public record Destinations(PackagesSnapshot packages, List<String> group) {
+
+    /** Returns whether a planned move is expected to succeed. */
+    public boolean exist() {
+        return candidates()
+                .anyMatch(node ->
+                        packages.isNode(node, PackagesSnapshot::isAvailable) && !lacksLink(node) && !hasFailedOn(node));
+    }
+
+    public boolean lacksLink(String node) {
+        return group.stream().anyMatch(each -> packages.reportsLink(each, node, HostFacts.Link.DOWN));
+    }
+
+    boolean hasFailedOn(String node) {
+        return group.stream().anyMatch(each -> packages.reportsFailedStart(each, node));
+    }
+
+    /** Returns the nodes on which the last start has failed. */
+    public List<String> failed() {
+        return packages.status().nodes().stream()
+                .map(NodeStatus::name)
+                .filter(this::hasFailedOn)
+                .toList();
+    }
+
+    /** Returns whether a node in maintenance offers to take the package back; see {@link MaintenanceMove}. */
+    boolean hasReturningNode() {
+        return candidates()
+                .filter(node -> packages.isNode(
+                        node,
+                        row -> row.state() == NodeState.ONLINE
+                                && PackagesSnapshot.isInMaintenance(row)
+                                && packages.holder(group.get(0))
+                                        .filter(holder -> holder.node().equals(row.id()))
+                                        .isEmpty()))
+                .anyMatch(node -> !hasFailedOn(node));
+    }
+
+    private Stream<String> candidates() {
+        return group.stream().limit(1).flatMap(first -> packages.candidates(first).stream());
+    }
+}

@@ -1,0 +1,52 @@
+package io.arewealive.core.packages.rules;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Follows a package that leaves this node because of its maintenance. It may return only during that move, because the operator then begins to
+ * work on the host. Not thread-safe.
+ */
+final class MaintenanceMove {
+    /** When the package last ran on this node in its maintenance; empty if the move is over. */
+    private OptionalLong leftNanos = OptionalLong.empty();
+
+    private OptionalLong arrivedNanos = OptionalLong.empty();
+
+    void observe(PackageStep step, boolean hasRun) {
+        PackageRules placement = step.placement();
+        if (!placement.packages().isNode(placement.packages().self(), PackagesSnapshot::isInMaintenance)
+                || !step.view().desired().run()) {
+            end();
+        } else if (hasRun) {
+            leftNanos = OptionalLong.of(step.nanos());
+            arrivedNanos = OptionalLong.empty();
+        } else if (leftNanos.isPresent()) {
+            List<String> group = placement.destinations(step.view().name()).group();
+            arrivedNanos = group.stream().allMatch(placement::runs)
+                    ? OptionalLong.of(arrivedNanos.orElse(step.nanos()))
+                    : OptionalLong.empty();
+            if (step.hasElapsed(arrivedNanos.orElse(step.nanos()), PackageRules.PROBATION)
+                    || step.hasElapsed(leftNanos.getAsLong(), longestMove(step, group))) {
+                end();
+            }
+        }
+    }
+
+    /** Returns the time in which each node can try the group once. */
+    private static Duration longestMove(PackageStep step, List<String> group) {
+        return group.stream()
+                .map(name -> step.placement().packages().view(name).definition().longestMove())
+                .reduce(PackageRules.PROBATION, Duration::plus)
+                .multipliedBy(step.view().status().nodes().size());
+    }
+
+    void end() {
+        leftNanos = OptionalLong.empty();
+    }
+
+    boolean mayReturn() {
+        return leftNanos.isPresent();
+    }
+}

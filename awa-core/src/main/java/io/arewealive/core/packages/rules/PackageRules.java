@@ -1,0 +1,427 @@
+package io.arewealive.core.packages.rules;
+
+import io.arewealive.core.packages.records.DesiredPackageState;
+import io.arewealive.core.packages.records.HostFacts;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PackageView;
+import io.arewealive.core.packages.records.Presence;
+import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.maintenance.MaintenanceWindow;
+import io.arewealive.node.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether and how this node competes for a package. Every node evaluates the same records.
+ *
+ * @param packages the state of all packages
+ * @param relations the start order and placement of all packages
+ * @param canRun whether this node has what it needs to run a package
+ */
+public record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predicate<String> canRun) {
+
+    private static final int MOVED_PRIORITY = 2_000;
+
+    private static final int GROUP_PRIORITY = 1_500;
+    private static final int FAILED_START_PRIORITY = -1;
+    private static final int NO_LINK_PRIORITY = -2;
+    private static final Duration FAILBACK_DELAY = Duration.ofSeconds(10);
+
+    /** The links of all nodes do not fail or return at the same moment, even if their switch does. */
+    private static final Duration LINK_DELAY = Duration.ofSeconds(2);
+
+    /** Lets a node receive the file of a new package, or probe it again on a file system that has just been mounted. */
+    private static final Duration UNUSABLE_DELAY = Duration.ofSeconds(15);
+
+    /** How long a node does not claim a package that has failed there. */
+    static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
+
+    /** How long a package must run for its start to count as a success. */
+    static final Duration PROBATION = Duration.ofMinutes(1);
+
+    /**
+     * A reason to move a package to another node, although this one can run it.
+     *
+     * @param reason identifies the move. Each is made once: a package that returns after it could not run on the other node
+     * @param steady how long the reason must persist
+     * @param rest how long this node does not claim the package again
+     */
+    record Move(String reason, Duration steady, Duration rest) {}
+
+    /**
+     * Returns the options for the election; empty if this node should not participate.
+     *
+     * @param mayReturn see {@link MaintenanceMove}
+     * @param isObeyed whether a package that starts before this one must run now
+     */
+    Optional<LeadershipOptions> options(String name, boolean mayReturn, Predicate<String> isObeyed) {
+        PackageView view = packages.view(name);
+        Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
+        if (keeper.isPresent()) { // it needs the lease to adopt the package, even if it then has to stop it
+            return keeper.filter(packages.status().viewerId()::equals).map(any -> options(MOVED_PRIORITY));
+        }
+
+        if (desiredState(name).run() && isInMaintenance(name)) { // it stays on its node, and no other node takes over
+            return isHere(name) || isResuming(name)
+                    ? Optional.of(options(priority(name, packages.self())))
+                    : Optional.empty();
+        }
+        return desiredState(name).run()
+                        && isAllowed(name)
+                        && canStartOrContinue(name)
+                        && !isKeptAwayByMaintenance(name, mayReturn)
+                        && !yieldsToReturningNode(name)
+                        && relations.predecessors(name).stream()
+                                .filter(isObeyed)
+                                .allMatch(this::runs)
+                        && isPlacedHere(name)
+                ? Optional.of(
+                        options(lacksLink(name, packages.self()) ? NO_LINK_PRIORITY : priority(name, packages.self())))
+                : Optional.empty();
+    }
+
+    /** Returns whether this process is about to start the package again in its maintenance. */
+    boolean isResuming(String name) {
+        NodeId self = packages.status().viewerId();
+        return packages.view(name)
+                        .resumption()
+                        .filter(each -> each.isDue()
+                                && each.node().equals(self)
+                                && each.incarnation() == packages.incarnationOf(self))
+                        .isPresent()
+                && canResume(name);
+    }
+
+    /** Every node must be there to probe: in maintenance, the record of an absent one does not prove that the package is stopped. */
+    boolean canResume(String name) {
+        PackageView view = packages.view(name);
+        boolean canAllProbe = view.others()
+                .map(Presence::node)
+                .filter(node -> view.definition().scripted() && view.row(node).isPresent())
+                .allMatch(node -> !view.isLost(node) && packages.incarnationOf(node) != 0);
+        return canAllProbe && isAllowed(name) && havePredecessorsStarted(name) && isPlacedHere(name);
+    }
+
+    private static LeadershipOptions options(int priority) {
+        return new LeadershipOptions(priority, false);
+    }
+
+    /** Returns whether the package is in maintenance mode. */
+    private boolean isInMaintenance(String name) {
+        return desiredState(name).restAt(packages.wall()).isPresent();
+    }
+
+    /** Returns whether operators allow the package on this node. */
+    private boolean isAllowed(String name) {
+        return isAllowed(name, packages.self());
+    }
+
+    /**
+     * Returns whether this node can start the package, or already runs it. A running package continues while its control script cannot be
+     * read, for example because it is being edited.
+     */
+    private boolean canStartOrContinue(String name) {
+        return canRun.test(name) || isHere(name);
+    }
+
+    private boolean isAllowed(String name, String node) {
+        List<String> nodes = plan(name).nodes();
+        return (nodes.isEmpty() || nodes.contains(node)) && !desiredState(name).isBanned(node, packages.wall());
+    }
+
+    /**
+     * Returns whether maintenance of this node keeps the package away. In maintenance mode a node starts no packages and hands over the
+     * running ones, except those that no other node can run. It takes one back that has failed on all of them.
+     */
+    private boolean isKeptAwayByMaintenance(String name, boolean mayReturn) {
+        if (!packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)) {
+            return false;
+        }
+        Destinations destinations = destinations(name);
+        if (isHere(name)) { // the rest of a group follows its first package
+            return group(name).get(0).equals(name) && destinations.exist() && !isPinned(name);
+        }
+        return !mayReturn || destinations.exist() || destinations.failed().isEmpty();
+    }
+
+    /** A node in maintenance comes last in the election, so nodes whose starts fail slowly would otherwise take turns for ever. */
+    private boolean yieldsToReturningNode(String name) {
+        Destinations destinations = destinations(name);
+        return destinations.hasFailedOn(packages.self())
+                && destinations.hasReturningNode()
+                && !isHere(name)
+                && !isBoundTo(name, packages.self());
+    }
+
+    private boolean isBoundTo(String name, String node) {
+        return desiredState(name).move().filter(node::equals).isPresent();
+    }
+
+    public Destinations destinations(String name) {
+        return new Destinations(packages, group(name));
+    }
+
+    /** Returns whether the package, or another one of its group on this node, is in maintenance and so does not move. */
+    private boolean isPinned(String name) {
+        return isInMaintenance(name) || group(name).stream().anyMatch(each -> isInMaintenance(each) && isHere(each));
+    }
+
+    private Stream<String> readyNodes(String name) {
+        return packages.candidates(name).stream().filter(node -> isReadyFor(name, node));
+    }
+
+    private boolean hasReadyNode(String name) {
+        return readyNodes(name).findAny().isPresent();
+    }
+
+    /** Returns whether all packages run that must run before this one. */
+    private boolean havePredecessorsStarted(String name) {
+        return relations.predecessors(name).stream().allMatch(this::runs);
+    }
+
+    /** Includes a package that is halting, because that waits for the stop of its followers. */
+    boolean hasStarted(String name) {
+        PackageStatus status = packages.packages().get(name);
+        return runs(name) || (status != null && status.state() == PackageState.HALTING);
+    }
+
+    boolean runs(String name) {
+        return Optional.ofNullable(packages.packages().get(name))
+                .map(PackageStatus::state)
+                .filter(PackageState::isRunning)
+                .isPresent();
+    }
+
+    private boolean isPlacedHere(String name) {
+        List<String> group = group(name);
+        String chooses = group.get(0);
+        if (!chooses.equals(name)) {
+            // A running package stays until the group has another node.
+            return (isHere(chooses) || (isHere(name) && packages.holder(chooses).isEmpty())) && isFree(name);
+        }
+        return group.stream()
+                .allMatch(each -> isAllowed(each) && (isHere(name) || canStartOrContinue(each)) && isFree(each));
+    }
+
+    /** Returns the packages that should run together with this one, including itself. */
+    private List<String> group(String name) {
+        return relations.group(name).stream()
+                .filter(each -> each.equals(name) || desiredState(each).run())
+                .toList();
+    }
+
+    /** Returns whether no package on this node must run apart from this one. */
+    private boolean isFree(String name) {
+        return relations.apart(name).stream()
+                .noneMatch(other -> isHere(other) && !(isHere(name) && relations.precedes(name, other)));
+    }
+
+    private boolean isHere(String name) {
+        return packages.holder(name)
+                .filter(holder -> holder.node().equals(packages.status().viewerId())
+                        && holder.start() == packages.incarnationOf(holder.node()))
+                .isPresent();
+    }
+
+    /** Returns why the package should move to another node, if it should. */
+    Optional<Move> findMove(String name) {
+        boolean allRest = packages.isNode(
+                packages.self(),
+                node -> node.maintenance()
+                        .filter(MaintenanceWindow::wholeCluster)
+                        .isPresent());
+        if (allRest || isPinned(name)) {
+            return Optional.empty();
+        }
+        List<String> linked = nodesWithBetterLink(name);
+        if (!linked.isEmpty()) {
+            return Optional.of(new Move("only " + linked + " have a link", LINK_DELAY, Duration.ZERO));
+        }
+        Optional<String> bound = desiredState(name).move().filter(to -> isReadyFor(name, to));
+        if (bound.isPresent()) {
+            boolean isSteady = packages.isNode(
+                    bound.get(),
+                    node -> Duration.between(node.since(), packages.wall()).compareTo(FAILBACK_DELAY) >= 0);
+            return Optional.of(new Move(
+                    "moved at " + packages.desired(name).revision(),
+                    isSteady ? Duration.ZERO : FAILBACK_DELAY,
+                    Duration.ZERO));
+        }
+        return failedBeside(name).or(() -> unusableBeside(name)).or(() -> better(name));
+    }
+
+    /** Returns the candidates that are known to have the links which the group of a package lacks on this node. */
+    private List<String> nodesWithBetterLink(String name) {
+        List<String> cutOff = group(name).stream()
+                .filter(each -> packages.reportsLink(each, packages.self(), HostFacts.Link.DOWN))
+                .toList();
+        return cutOff.isEmpty() || group(name).stream().anyMatch(this::isInMaintenance)
+                ? List.of()
+                : readyNodes(name)
+                        .filter(node ->
+                                cutOff.stream().allMatch(each -> packages.reportsLink(each, node, HostFacts.Link.UP)))
+                        .sorted()
+                        .toList();
+    }
+
+    private boolean lacksLink(String name, String node) {
+        return destinations(name).lacksLink(node);
+    }
+
+    /** A package that must run together with this one has failed here, and another node may be able to run both. */
+    private Optional<Move> failedBeside(String name) {
+        return hasReadyNode(name) || destinations(name).hasReturningNode()
+                ? group(name).stream()
+                        .skip(1)
+                        .filter(this::hasFailedHere)
+                        .findFirst()
+                        .map(other -> new Move(other + " failed here", Duration.ZERO, FAILURE_PAUSE))
+                : Optional.empty();
+    }
+
+    /** This node cannot start a package of the group, and another node has not reported that. */
+    private Optional<Move> unusableBeside(String name) {
+        return group(name).stream()
+                .skip(1)
+                .filter(other ->
+                        !isHere(other) && (!canRun.test(other) || packages.reportsDefect(other, packages.self())))
+                .filter(other -> readyNodes(name).anyMatch(node -> !packages.reportsDefect(other, node)))
+                .findFirst()
+                .map(other -> new Move(other + " cannot run here", UNUSABLE_DELAY, FAILURE_PAUSE));
+    }
+
+    private boolean hasFailedHere(String name) {
+        return Optional.ofNullable(packages.packages().get(name))
+                .filter(each -> each.state() == PackageState.WAITING
+                        && each.problem().isPresent()
+                        && each.node().filter(packages.self()::equals).isPresent())
+                .isPresent();
+    }
+
+    private Optional<Move> better(String name) {
+        int own = Math.max(
+                priority(name, packages.self()), plan(name).priorityOf(packages.self())); // its own start may succeed
+        return plan(name).failback()
+                ? packages.status().nodes().stream()
+                        .filter(node -> priority(name, node.name()) > own && isReadyFor(name, node.name()))
+                        .findFirst()
+                        .map(node -> new Move(
+                                node.name() + " is there since " + node.since(), FAILBACK_DELAY, Duration.ZERO))
+                : Optional.empty();
+    }
+
+    private boolean isReadyFor(String name, String node) {
+        return !node.equals(packages.self())
+                && packages.candidates(name).contains(node)
+                && packages.isNode(node, PackagesSnapshot::isAvailable)
+                && !lacksLink(name, node);
+    }
+
+    private int priority(String name, String node) {
+        if (isBoundTo(name, node)) {
+            return MOVED_PRIORITY;
+        }
+        if (destinations(name).hasFailedOn(node)) {
+            return FAILED_START_PRIORITY;
+        }
+        return joinsGroupOn(name, node) ? GROUP_PRIORITY : plan(name).priorityOf(node);
+    }
+
+    /** Returns whether an operator has just added or started the package, and the rest of its group already runs on this node. */
+    private boolean joinsGroupOn(String name, String node) {
+        return packages.holder(name).isEmpty()
+                && packages.records().revision(PackageRecords.REPORTS, name)
+                        <= packages.desired(name).revision()
+                && group(name).stream()
+                        .flatMap(each -> packages.holder(each).stream())
+                        .anyMatch(
+                                holder -> packages.isNode(node, row -> row.id().equals(holder.node())));
+    }
+
+    /** Returns whether a preferred node is available and allowed, but has not become a candidate yet. */
+    boolean isBetterNodeComing(String name) {
+        int own = priority(name, packages.self());
+        return packages.status().nodes().stream()
+                .anyMatch(better -> priority(name, better.name()) > own
+                        && isAllowed(name, better.name())
+                        && !PackagesSnapshot.isAway(better)
+                        && !packages.candidates(name).contains(better.name()));
+    }
+
+    /** Returns whether a package is held that must stop before this one. */
+    boolean isNeeded(String name) {
+        return relations.followers(name).stream()
+                .anyMatch(each -> packages.holder(each).isPresent());
+    }
+
+    /** Returns whether a package that must stop before this one is still waiting for systemd, on any node. */
+    public boolean isFollowerStoppingSlowly(String name) {
+        return relations.allFollowers(name).stream()
+                .anyMatch(each -> packages.view(each).stoppingSlowly().isPresent());
+    }
+
+    /** Returns whether a package that must stop before this one may run on this node, or has not been probed here yet. */
+    boolean mayFollowerRunHere(String name) {
+        return relations.allFollowers(name).stream()
+                .map(packages::view)
+                .anyMatch(view -> view.mayRunHere()
+                        || (view.definition().scripted()
+                                && view.round() != PackageView.NO_ROUND
+                                && !packages.hasReported(view, packages.status().viewerId())));
+    }
+
+    /** Returns the packages that this one needs on its own node and that do not run here, such as the file system of a database. */
+    List<PackageView> missingBase(String name) {
+        return relations.group(name).stream()
+                .filter(each ->
+                        plan(each).scripted() && relations.allFollowers(each).contains(name))
+                .filter(each -> !isHere(each) || !runs(each))
+                .map(packages::view)
+                .toList();
+    }
+
+    /** Returns how long the order of packages may delay the stop supervisor of a node, which reports when all of them are stopped. */
+    Duration longestStopDelay(NodeId node) {
+        return packages.definitions().keySet().stream()
+                .filter(each -> packages.view(each)
+                        .presence(node)
+                        .filter(Presence::mayRun)
+                        .isPresent())
+                .map(relations::stopDelay)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
+
+    /**
+     * Returns the packages for which the stop supervisor delays the stop of this one. There are none while a node of an earlier version could
+     * take over, because that would not allow for the delay.
+     */
+    public Set<String> stoppedBefore(String name) {
+        Set<String> followers = relations.allFollowers(name);
+        if (followers.isEmpty()) {
+            return followers;
+        }
+        PackageView view = packages.view(name);
+        boolean hasEarlierVersion = view.candidates().stream()
+                .filter(node -> view.row(node).isPresent() && packages.incarnationOf(node) == 0)
+                .anyMatch(node -> view.presence(node)
+                        .filter(each -> each.host().incarnation() != 0)
+                        .isEmpty());
+        return hasEarlierVersion ? Set.of() : followers;
+    }
+
+    private PackageDefinition plan(String name) {
+        return packages.definitions().getOrDefault(name, PackageDefinition.DEFAULT);
+    }
+
+    private DesiredPackageState desiredState(String name) {
+        return packages.desired(name).desired();
+    }
+}

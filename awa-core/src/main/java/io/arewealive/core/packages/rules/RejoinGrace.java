@@ -1,0 +1,60 @@
+package io.arewealive.core.packages.rules;
+
+import io.arewealive.core.packages.records.PackageView;
+import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Gives the nodes that are absent when the quorum returns time to report before they are fenced. For example, the ports of a switch come up
+ * seconds apart after its restart, and the holder behind the last one has long stopped its package. An election gives no such time, because
+ * the holder may have been the leader of the log. Not thread-safe.
+ */
+final class RejoinGrace {
+    private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final Duration MAINTENANCE_GRACE = Duration.ofMinutes(1);
+    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
+
+    /** The nodes that were lost at any time since the quorum was. */
+    private final Set<NodeId> lost = new HashSet<>();
+
+    /** When the quorum returned, for each node that has not been online since. */
+    private final Map<NodeId, Long> absent = new HashMap<>();
+
+    private OptionalLong outageNanos = OptionalLong.empty();
+
+    void observe(PackageStep step) {
+        PackageView view = step.view();
+        Stream<NodeId> nodes = view.status().nodes().stream().map(NodeStatus::id);
+        if (!view.status().quorum()) {
+            outageNanos = OptionalLong.of(outageNanos.orElse(step.nanos()));
+            nodes.filter(view::isLost).forEach(lost::add);
+        } else if (outageNanos.isPresent()) {
+            if (!lost.stream().allMatch(view::isLost) || step.hasElapsed(outageNanos.getAsLong(), LONGEST_ELECTION)) {
+                nodes.forEach(node -> absent.put(node, step.nanos()));
+            }
+            lost.clear();
+            outageNanos = OptionalLong.empty();
+        }
+        absent.keySet()
+                .removeIf(node -> view.row(node)
+                        .filter(row -> row.state() != NodeState.ONLINE)
+                        .isEmpty());
+    }
+
+    /** @param turn how long this node leaves the fence to others */
+    boolean protects(PackageStep step, NodeId node, Duration turn) {
+        Long sinceNanos = absent.get(node);
+        boolean isInMaintenance =
+                step.view().row(node).flatMap(NodeStatus::maintenance).isPresent();
+        return sinceNanos != null
+                && !step.hasElapsed(sinceNanos, turn.plus(isInMaintenance ? MAINTENANCE_GRACE : GRACE));
+    }
+}

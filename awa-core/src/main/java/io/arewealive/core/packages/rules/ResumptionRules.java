@@ -1,0 +1,92 @@
+package io.arewealive.core.packages.rules;
+
+import io.arewealive.core.packages.records.PackageView;
+import io.arewealive.core.packages.records.Presence;
+import io.arewealive.core.packages.records.Resumption;
+import io.arewealive.core.packages.rules.PackageStep.Proposal;
+import io.arewealive.core.records.RecordUpdates.Change;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Keeps the {@link Resumption} of a package in maintenance. A closing server writes it only after a check, because it must not start what an
+ * operator has stopped by hand. Its next process marks it as due, and deletes it after one attempt. Not thread-safe.
+ */
+final class ResumptionRules {
+    /** How long the check and the write may delay the stop. */
+    private static final Duration CLOSE_DELAY = Duration.ofSeconds(3);
+
+    /** The time for the election. Later, the probes are too old; nodes of an earlier version never make them. */
+    private static final Duration START_MARGIN = Duration.ofSeconds(15);
+
+    private final RunRules runs;
+    private long call;
+    private long checkedRevision;
+    private long closingNanos;
+    private long dueNanos;
+    private Optional<CallResult> check = Optional.empty();
+
+    ResumptionRules(RunRules runs) {
+        this.runs = runs;
+    }
+
+    void decide(PackageStep step) {
+        if (call == 0 && step.local().isClosing() && step.view().isInMaintenance() && runs.isRunning()) {
+            closingNanos = step.nanos();
+            checkedRevision = step.desiredRevision();
+            call = step.call(PackageDecision.Check::new);
+        }
+    }
+
+    void returned(long number, CallResult result) {
+        if (number == call) {
+            check = Optional.of(result);
+        }
+    }
+
+    /** Returns whether the stop waits for the check or for the record. */
+    boolean delaysStop(PackageStep step) {
+        return call != 0
+                && check.map(CallResult::isOk).orElse(true)
+                && step.view().resumption().filter(each -> !each.isDue()).isEmpty()
+                && !step.hasElapsed(closingNanos, CLOSE_DELAY);
+    }
+
+    Optional<Proposal> propose(PackageStep step) {
+        PackageView view = step.view();
+        if (step.local().isClosing()) {
+            return check.isPresent() && delaysStop(step) ? write(step, checkedRevision, false) : Optional.empty();
+        }
+        Optional<Resumption> own =
+                view.resumption().filter(each -> each.node().equals(step.self().id()));
+        if (own.isEmpty() || step.isKeptHere()) {
+            return Optional.empty();
+        }
+        if (!own.get().isDue() && !runs.isRunning()) {
+            dueNanos = step.nanos();
+            return step.placement().canResume(view.name())
+                    ? write(step, own.get().desiredRevision(), true)
+                    : Optional.empty();
+        }
+        boolean isOver = runs.hasStarted()
+                || own.get().incarnation() != step.self().incarnation()
+                || view.presences().anyMatch(Presence::isStray)
+                || step.hasElapsed(dueNanos, view.definition().status().plus(START_MARGIN));
+        if (isOver) {
+            return Optional.of(new Proposal(new Change(Resumption.RECORDS.deleteAt(revision(view), view.name()))));
+        }
+        return step.placement().canResume(view.name())
+                ? Optional.empty()
+                : write(step, own.get().desiredRevision(), false);
+    }
+
+    private static Optional<Proposal> write(PackageStep step, long desiredRevision, boolean isDue) {
+        var next = new Resumption(step.self().id(), step.self().incarnation(), desiredRevision, isDue);
+        return Optional.of(new Proposal(new Change(
+                Resumption.RECORDS.writeAt(revision(step.view()), step.view().name(), next))));
+    }
+
+    private static long revision(PackageView view) {
+        return view.records().revision(Resumption.RECORDS, view.name());
+    }
+}

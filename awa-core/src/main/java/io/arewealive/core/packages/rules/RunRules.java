@@ -1,0 +1,414 @@
+package io.arewealive.core.packages.rules;
+
+import io.arewealive.core.packages.records.HostFacts;
+import io.arewealive.core.packages.records.HostGuard;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageRecords;
+import io.arewealive.core.packages.records.PackageReport;
+import io.arewealive.core.packages.records.PackageView;
+import io.arewealive.core.packages.records.Presence;
+import io.arewealive.core.packages.records.RestartLimit;
+import io.arewealive.core.packages.records.ServiceAddress;
+import io.arewealive.core.packages.records.SlowStop;
+import io.arewealive.core.packages.rules.LocalNode.Lease;
+import io.arewealive.failover.PackageStatus.PackageState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+
+/**
+ * Decides when this node starts, checks, restarts and stops a package. A start needs the lease, the package stopped on all nodes, and a
+ * stored {@link Presence} that announces it. Each start is followed by stops until one succeeds. Not thread-safe.
+ */
+final class RunRules {
+    static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+    private static final Duration SHORT_DELAY = Duration.ofMillis(500);
+
+    /** How long a closing server tries to record that it leaves the package running. */
+    private static final Duration KEEP_DELAY = Duration.ofSeconds(4);
+
+    private enum Phase {
+        IDLE,
+        /** The presence is being written. Nothing is started yet. */
+        ANNOUNCING,
+        STARTING,
+        RUNNING,
+        STOPPING,
+        /** The presence says that the package is kept, and the stop supervisor is releasing it. */
+        DETACHING
+    }
+
+    private final CandidacyRules candidacy;
+    private final ProbeRules probes;
+    private final PendingReports reports;
+    private final KillDeadline kill = new KillDeadline();
+
+    private Phase phase = Phase.IDLE;
+    private PackageDefinition definition = PackageDefinition.DEFAULT;
+    private Presence.Run run = Presence.Run.NONE;
+    private RestartLimit.Count restarts = RestartLimit.NONE.new Count();
+    private int attempt;
+    private long startedNanos;
+    private long call;
+    private long callRound;
+    private long nextCallNanos;
+    private OptionalLong keepNanos = OptionalLong.empty();
+
+    /** Whether the stop supervisor may not know the run: from before it is detached until after it is adopted. */
+    private boolean isKept;
+
+    /** Whether the last run of this process has ended with a stop. */
+    private boolean hasStopped;
+
+    /** When other nodes may consider the package stopped, unless the lease is renewed. */
+    private long overdueNanos;
+
+    /** Present during the first attempt to stop a package that has not failed. */
+    private Optional<PlannedStop> plannedStop = Optional.empty();
+
+    /** The revision of the definition with which the last start has failed; empty once a check has succeeded. */
+    private OptionalLong failedDefinition = OptionalLong.empty();
+
+    private long runningNanos;
+    private Optional<CallResult> lastCheck = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private Optional<String> stopProblem = Optional.empty();
+
+    RunRules(CandidacyRules candidacy, ProbeRules probes, PendingReports reports) {
+        this.candidacy = candidacy;
+        this.probes = probes;
+        this.reports = reports;
+    }
+
+    void decide(PackageStep step) {
+        if (!step.view().desired().run() || !failedDefinition.equals(definitionRevision(step))) {
+            failedDefinition = OptionalLong.empty(); // an operator may have repaired it
+        }
+        switch (phase) {
+            case IDLE ->
+                candidacy.lease(step).filter(lease -> mayStart(step, lease)).ifPresent(lease -> announce(step, lease));
+            case ANNOUNCING ->
+                lease(step)
+                        .filter(lease -> mayStart(step, lease))
+                        .ifPresentOrElse(lease -> start(step, lease), () -> phase = Phase.IDLE);
+            case STARTING, RUNNING ->
+                lease(step).ifPresentOrElse(lease -> watch(step, lease), () -> stop(step, Optional.empty()));
+            case STOPPING -> {
+                kill.decide(step, run, definition);
+                callIfDue(step, PackageDecision.Stop::new);
+                plannedStop
+                        .flatMap(each -> each.findSlowStop(step, run.token()))
+                        .ifPresent(slow -> extendStop(step, slow));
+            }
+            case DETACHING -> {}
+        }
+    }
+
+    private static OptionalLong definitionRevision(PackageStep step) {
+        return OptionalLong.of(step.view()
+                .records()
+                .revision(PackageRecords.DEFINITIONS, step.view().name()));
+    }
+
+    /** Leaves the package running if the server closes, once that is recorded. Returns whether the stop must wait for that. */
+    boolean keep(PackageStep step) {
+        boolean isUp = isRunning() || (isKept && phase == Phase.STARTING);
+        if (!isUp || !step.local().isClosing() || !step.view().keepsRunning() || definition.watchdog()) {
+            return phase == Phase.DETACHING;
+        }
+        keepNanos = OptionalLong.of(keepNanos.orElse(step.nanos()));
+        // The record of an adoption does not count, because a write that ends it may be on its way.
+        isKept |= isRecorded(step);
+        if (isKept && isRunning() && isRecorded(step)) {
+            phase = Phase.DETACHING;
+            call = step.call(PackageDecision.Detach::new);
+        }
+        return !step.hasElapsed(keepNanos.getAsLong(), KEEP_DELAY);
+    }
+
+    /** Returns whether the package was left running here, and this process has neither adopted nor stopped it. */
+    boolean awaitsAdoption(PackageStep step) {
+        return !hasStarted() && !hasStopped && step.isKeptHere();
+    }
+
+    /** Returns the state that the presence of the current run must have while its lease lasts. */
+    Presence.State state() {
+        return isKept ? Presence.State.KEPT : Presence.State.STARTED;
+    }
+
+    private boolean isRecorded(PackageStep step) {
+        return step.view()
+                .own()
+                .filter(own -> own.state() == state() && current().equals(Optional.of(own.run())))
+                .isPresent();
+    }
+
+    private Optional<Lease> lease(PackageStep step) {
+        return candidacy.lease(step).filter(lease -> lease.token() == run.token());
+    }
+
+    private boolean mayStart(PackageStep step, Lease lease) {
+        if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())
+                || step.local().hasExpiredSupervisor()) {
+            candidacy.resign(step, SHORT_DELAY); // the proof of the former stop supervisor would end this lease
+            return false;
+        }
+        if (step.placement().relations().apart(step.view().name()).stream().anyMatch(step.local()::runs)) {
+            candidacy.resign(step, RETRY_DELAY);
+            return false;
+        }
+        if (awaitsAdoption(step) || (isKept && phase == Phase.ANNOUNCING)) {
+            return step.isKeptHere() && step.isHolder() && !lease.left().isZero() && !probes.isCalling();
+        }
+        long round = step.view().round();
+        return step.isHolder()
+                && !lease.left().isZero()
+                && round != PackageView.NO_ROUND
+                && (!step.view().isInMaintenance()
+                        || step.placement().isResuming(step.view().name()))
+                && probes.isStoppedIn(round)
+                && step.isStoppedElsewhere();
+    }
+
+    /** Begins only while the record says that the package is stopped, so that no delayed write of a stop can follow the announcement. */
+    private void announce(PackageStep step, Lease lease) {
+        isKept = awaitsAdoption(step);
+        if ((step.view().mayRunHere() && !isKept) || !reports.isEmpty()) {
+            return;
+        }
+        definition = step.local().candidacy().orElseThrow().definition();
+        if (lease.token() != run.token()) {
+            attempt = 0;
+            restarts = definition.restarts().new Count();
+        }
+        run = describe(step, lease.token(), step.local().failureDigest());
+        phase = Phase.ANNOUNCING;
+    }
+
+    private Presence.Run describe(PackageStep step, long token, String failureDigest) {
+        HostGuard guard = step.local().guard(definition);
+        return new Presence.Run(
+                token,
+                definition.freezes(),
+                step.local().hasFence() || guard.byAgent(),
+                guard,
+                step.local().stoppedDigest(),
+                failureDigest);
+    }
+
+    private void start(PackageStep step, Lease lease) {
+        if (!isRecorded(step)) {
+            return;
+        }
+        boolean isFormerSilent = step.view()
+                .others()
+                .anyMatch(each -> each.run().token() != 0 && each.state() != Presence.State.STOPPED);
+        phase = Phase.STARTING;
+        hasStopped = false;
+        startedNanos = step.nanos();
+        lastCheck = Optional.empty();
+        Optional<String> before = attempt == 0 ? previousNode(step, lease) : reports.before();
+        reports.begin(lease.holder().why(), before);
+        if (!isKept) {
+            reports.add(step, run, PackageState.STARTING, step.view().lastFailure());
+        }
+        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent, isKept));
+        watch(step, lease);
+    }
+
+    /** The previous holder of the lease may only have tried to fence, and then has reported nothing. */
+    private static Optional<String> previousNode(PackageStep step, Lease lease) {
+        return step.view()
+                .report()
+                .map(PackageReport::node)
+                .filter(node -> !node.isEmpty())
+                .or(() -> lease.holder().before());
+    }
+
+    private void watch(PackageStep step, Lease lease) {
+        // The stop supervisor may have acted, with or without success, although the lease has survived.
+        if (step.view()
+                .own()
+                .filter(own -> own.state() != Presence.State.STARTED && own.state() != Presence.State.KEPT)
+                .isPresent()) {
+            candidacy.resign(step, SHORT_DELAY);
+            stop(step, Optional.empty());
+            return;
+        }
+        postponeOverdue(step, lease.left());
+        kill.renew(step, lease.left(), definition);
+        run = describe(
+                step, run.token(), run.failureDigest()); // the control or the stop supervisor may have been replaced
+        lastCheck
+                .map(check -> withLink(step, check))
+                .ifPresent(check -> reports.addIfChanged(
+                        step,
+                        run,
+                        candidacy.isEnding()
+                                ? PackageState.HALTING
+                                : check.isOk() ? PackageState.RUNNING : PackageState.DEGRADED,
+                        check.problem()));
+        if (!step.view().isInMaintenance()) {
+            callIfDue(step, PackageDecision.Check::new);
+        }
+    }
+
+    private void postponeOverdue(PackageStep step, Duration remaining) {
+        if (!remaining.isZero()) {
+            overdueNanos = step.nanos()
+                    + remaining
+                            .plus(definition.stopAllowance())
+                            .plus(step.stopDelay())
+                            .toNanos();
+        }
+    }
+
+    /** The presence reports the loss first, so that the status can tell it from a failure. */
+    private static CallResult withLink(PackageStep step, CallResult check) {
+        return step.local().facts().link() == HostFacts.Link.DOWN
+                        && step.view().own().filter(Presence::lacksLink).isPresent()
+                        && !step.view().isInMaintenance()
+                ? CallResult.impaired(step.view().definition().describeLinkLoss())
+                : check;
+    }
+
+    private void callIfDue(PackageStep step, LongFunction<PackageDecision.Call> which) {
+        if (call == 0 && step.nanos() - nextCallNanos >= 0) {
+            callRound = step.view().round();
+            call = step.call(which);
+        }
+    }
+
+    private void stop(PackageStep step, Optional<String> why) {
+        // Many programs end soon after a start that has succeeded, for example because they cannot read their
+        // configuration.
+        if (why.isPresent() && (phase == Phase.STARTING || !step.hasElapsed(runningNanos, PackageRules.PROBATION))) {
+            failedDefinition = definitionRevision(step);
+        }
+        phase = Phase.STOPPING;
+        failure = why;
+        plannedStop = why.isEmpty() && definition.mayStopSlowly()
+                ? Optional.of(PlannedStop.begin(step, definition))
+                : Optional.empty();
+        reports.addIfChanged(step, run, why.isEmpty() ? PackageState.HALTING : PackageState.FAILING, why);
+        kill.decide(step, run, definition);
+        callAfter(step, Duration.ZERO);
+        callIfDue(step, PackageDecision.Stop::new);
+    }
+
+    private void extendStop(PackageStep step, SlowStop slow) {
+        run = run.with(slow);
+        if (PlannedStop.isRecorded(step, run.token())) {
+            step.decide(new PackageDecision.ExtendStop());
+            postponeOverdue(step, step.local().leaseRemaining(run.token()));
+        }
+    }
+
+    private void callAfter(PackageStep step, Duration pause) {
+        call = 0;
+        nextCallNanos = step.nanos() + pause.toNanos();
+    }
+
+    void returned(PackageStep step, long number, CallResult result) {
+        if (number != call) {
+            return;
+        }
+        if (phase == Phase.STOPPING) {
+            stopReturned(step, result);
+        } else if (phase == Phase.DETACHING) {
+            phase = Phase.IDLE;
+            if (!result.isOk()) {
+                step.decide(new PackageDecision.Warn("it cannot keep running: " + result.message()));
+                stop(step, Optional.empty());
+            }
+        } else if (phase == Phase.RUNNING && step.view().isInMaintenance()) {
+            callAfter(step, Duration.ZERO); // the operator may have stopped it since the check began
+        } else if (result.kind() == CallResult.Kind.SUPERSEDED) {
+            stop(step, Optional.empty());
+        } else if (result.kind() == CallResult.Kind.FAILED) {
+            // When the lease ends, the stop supervisor stops the package. That is no failure of the package.
+            stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
+        } else if (phase == Phase.STARTING) {
+            phase = Phase.RUNNING;
+            runningNanos = step.nanos();
+            isKept = false;
+            lastCheck = Optional.of(result).filter(any -> step.view().isInMaintenance()); // no check follows then
+
+            callAfter(step, Duration.ZERO);
+        } else {
+            lastCheck = Optional.of(result);
+            failedDefinition = OptionalLong.empty();
+            callAfter(step, definition.pace());
+        }
+    }
+
+    private void stopReturned(PackageStep step, CallResult result) {
+        callAfter(step, RETRY_DELAY);
+        plannedStop = Optional.empty();
+        stopProblem = result.problem();
+        if (!result.isOk()) {
+            run = describe(step, run.token(), run.failureDigest()); // a proof of an earlier supervisor is refuted
+            step.decide(new PackageDecision.Warn(result.message()));
+            reports.addIfChanged(step, run, PackageState.BLOCKED, stopProblem);
+            return;
+        }
+        phase = Phase.IDLE;
+        hasStopped = true;
+        probes.runEnded(callRound);
+        if (definition.watchdog()) {
+            probes.repeat(); // the run may have failed because it could not be armed
+        }
+        reports.add(step, run, failure.isEmpty() ? PackageState.HALTED : PackageState.FAILED, failure);
+        boolean isRestart = failure.isPresent()
+                && restarts.isLeft(Duration.ofNanos(step.nanos() - startedNanos))
+                && attempt++ < PackageDecision.Start.LAST_ATTEMPT;
+        if (failure.isPresent()) {
+            candidacy.runFailed();
+        }
+        if (!isRestart && lease(step).isPresent()) {
+            candidacy.resign(step, failure.isPresent() ? PackageRules.FAILURE_PAUSE : SHORT_DELAY);
+        }
+    }
+
+    /** Returns the run that is announced or has begun; empty once the package is stopped. */
+    Optional<Presence.Run> current() {
+        return phase == Phase.IDLE ? Optional.empty() : Optional.of(isKept ? run.kept() : run);
+    }
+
+    /** Returns whether a start has begun, and no stop has succeeded since. */
+    boolean hasStarted() {
+        return phase != Phase.IDLE && phase != Phase.ANNOUNCING;
+    }
+
+    /** Returns whether a start has succeeded, and no stop has begun. */
+    boolean isRunning() {
+        return phase == Phase.RUNNING;
+    }
+
+    /** Returns whether the run has lasted longer than other nodes wait for it. */
+    boolean isOverdue(PackageStep step) {
+        return hasStarted()
+                && step.nanos() - overdueNanos > 0
+                && step.local().stoppedNanos().orElse(step.nanos()) - overdueNanos > 0;
+    }
+
+    /** Returns whether the last start on this node has failed, or the package has soon after it. */
+    boolean hasFailedStart() {
+        return failedDefinition.isPresent();
+    }
+
+    /** Returns the addresses that are defined, and that the current run does not have. */
+    List<String> pendingAddresses(PackageStep step) {
+        return step.view().definition().addresses().stream()
+                .filter(each -> hasStarted() && !definition.addresses().contains(each))
+                .map(ServiceAddress::toString)
+                .toList();
+    }
+
+    /** Returns why the last stop has failed. */
+    Optional<String> stopProblem() {
+        return stopProblem;
+    }
+}

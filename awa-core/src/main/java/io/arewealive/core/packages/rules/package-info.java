@@ -1,0 +1,5 @@
+/** Decides when a package is probed, fenced, started and stopped. No I/O, thread or clock. */
+@NullMarked
+package io.arewealive.core.packages.rules;
+
+import org.jspecify.annotations.NullMarked;

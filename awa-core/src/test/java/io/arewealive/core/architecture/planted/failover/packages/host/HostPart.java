@@ -1,3 +1,0 @@
-package io.arewealive.core.architecture.planted.failover.packages.host;
-
-public final class HostPart {}

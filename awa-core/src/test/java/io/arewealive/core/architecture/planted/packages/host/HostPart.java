@@ -1,0 +1,3 @@
+package io.arewealive.core.architecture.planted.packages.host;
+
+public final class HostPart {}
