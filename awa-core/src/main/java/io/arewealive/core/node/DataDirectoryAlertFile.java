@@ -44,7 +44,7 @@ final class DataDirectoryAlertFile implements AlertFile, AutoCloseable {
     public Optional<String> read() {
         try {
             String newer = unsaved.get();
-            return newer != null ? Optional.of(newer) : data.alertState();
+            return newer != null ? Optional.of(newer) : data.stateFiles().alertState();
         } catch (IOException e) {
             LOG.warn(
                     "the alert state cannot be read, so an alert from before the restart may stay open: {}",
@@ -63,7 +63,7 @@ final class DataDirectoryAlertFile implements AlertFile, AutoCloseable {
     private void save() {
         for (String text = unsaved.get(); text != null; text = unsaved.get()) {
             try {
-                data.storeAlertState(text);
+                data.stateFiles().storeAlertState(text);
             } catch (IOException e) {
                 retryLater(e);
                 return;

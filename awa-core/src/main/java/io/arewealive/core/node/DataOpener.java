@@ -50,7 +50,7 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
         try {
             FileLog log = data.openLog(LogOptions.standard(), nanos);
             var outline = LogOutline.of(data.identity().epoch(), log.recovered());
-            if (DirectoryFit.of(outline, data.lineage(), table.orElseThrow()) == DirectoryFit.FITS) {
+            if (DirectoryFit.of(outline, data.stateFiles().lineage(), table.orElseThrow()) == DirectoryFit.FITS) {
                 return new Opened(data, Optional.of(log));
             }
         } catch (RuntimeException e) {

@@ -96,7 +96,7 @@ record MachineSetup(
                         this::discoveryTimeout,
                         hasReceivers,
                         hasInProcessDatabase,
-                        data.lineage()));
+                        data.stateFiles().lineage()));
     }
 
     /** Without any setting of the cluster, this node may use {@linkplain LeaseTimes its own lease}. */
@@ -127,7 +127,7 @@ record MachineSetup(
         if (!config.start().bootstrapsTogether() || data.identity().clusterId().isPresent()) {
             return Optional.empty();
         }
-        BootstrapPromise promise = data.promise().map(BootstrapPromise::decode).orElse(BootstrapPromise.NONE);
+        BootstrapPromise promise = data.stateFiles().promise().map(BootstrapPromise::decode).orElse(BootstrapPromise.NONE);
         return Optional.of(new BootstrapMembers(
                 config.start().join().stream().map(HostPort::toString).toList(),
                 config.start().discovery().expectedInstances(),

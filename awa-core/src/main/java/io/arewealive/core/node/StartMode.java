@@ -154,12 +154,12 @@ final class StartMode {
 
             @Override
             public void storePromise(BootstrapPromise promise) {
-                data.storePromise(promise.encode());
+                data.stateFiles().storePromise(promise.encode());
             }
 
             @Override
             public void storeLineage(Lineage lineage) {
-                data.storeLineage(lineage);
+                data.stateFiles().storeLineage(lineage);
             }
 
             @Override
@@ -175,7 +175,7 @@ final class StartMode {
 
             @Override
             public void outdated(String message) {
-                data.markOutdated(message);
+                data.stateFiles().markOutdated(message);
             }
 
             @Override

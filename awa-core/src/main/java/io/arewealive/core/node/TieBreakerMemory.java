@@ -11,7 +11,7 @@ record TieBreakerMemory(DataDirectory data) implements TieBreakerCaller.RecordSt
 
     @Override
     public Optional<TieBreakerRecord> highest() throws IOException {
-        return data.tieBreakerRecord().map(line -> {
+        return data.stateFiles().tieBreakerRecord().map(line -> {
             int space = Math.max(0, line.indexOf(' '));
             return TieBreakerRecord.of(Long.parseLong(line.substring(0, space)), line.substring(space));
         });
@@ -19,6 +19,6 @@ record TieBreakerMemory(DataDirectory data) implements TieBreakerCaller.RecordSt
 
     @Override
     public void keep(TieBreakerRecord record) throws IOException {
-        data.tieBreakerRecord(record.number() + " " + record.text());
+        data.stateFiles().storeTieBreakerRecord(record.number() + " " + record.text());
     }
 }

@@ -61,7 +61,7 @@ class DataDirectoryAlertFileTest {
                 diskResponds.countDown();
             }
 
-            await().atMost(TIMEOUT).until(data::alertState, Optional.of("second")::equals);
+            await().atMost(TIMEOUT).until(data.stateFiles()::alertState, Optional.of("second")::equals);
         }
     }
 
@@ -80,7 +80,7 @@ class DataDirectoryAlertFileTest {
 
             file.write("open alert");
 
-            await().atMost(TIMEOUT).until(data::alertState, Optional.of("open alert")::equals);
+            await().atMost(TIMEOUT).until(data.stateFiles()::alertState, Optional.of("open alert")::equals);
         }
     }
 }

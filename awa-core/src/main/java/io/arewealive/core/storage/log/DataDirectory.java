@@ -21,16 +21,8 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The data directory of a node: its lock, identity and log. A node that stores nothing on disk has one in memory. */
+/** The data directory of a node: its lock, identity and log. A node without files uses an in-memory directory. */
 public final class DataDirectory implements AutoCloseable {
-
-    private static final String LOG = "log";
-    private static final String OUTDATED = "outdated";
-    private static final String TIE_BREAKER_RECORD = "witness-record";
-    private static final String ALERT_STATE = "alert-state";
-    private static final String LINEAGE = "lineage";
-    private static final int MAX_MESSAGE_BYTES = 4096;
-    private static final int MAX_TEXT_BYTES = 64 << 10;
 
     private final Optional<Path> path;
     private final Optional<DirectoryLock> lock;
@@ -50,9 +42,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory if it does not exist, locks it, and counts a new start of this node.
+     * Creates the directory if it does not exist, locks it, and increments the incarnation of this node.
      *
-     * <p>If there is a log, the start is counted only when the log has been opened ({@link #openLog}), so that a failed start changes
+     * <p>If there is a log, the new incarnation is stored only when the log has been opened ({@link #openLog}), so that a failed startup changes
      * nothing.
      *
      * @param clusterName the name for a new directory; an existing one keeps the name with which it was created
@@ -62,22 +54,22 @@ public final class DataDirectory implements AutoCloseable {
         return open(directory, clusterName, UnaryOperator.identity());
     }
 
-    /** For tests, which can wrap the disks of the directory and of its log. */
+    /** Like {@link #open(Path, String)}, but lets a test wrap the disks of the directory and its log. */
     public static DataDirectory open(Path directory, String clusterName, UnaryOperator<Disk> disks) {
         DirectoryLock lock = lock(directory);
         Disk disk = disks.apply(new RealDisk(directory));
         try {
             IdentityFile file = start(disk, directory, clusterName);
             Disk logDisk = disks.apply(
-                    new RealDisk(logDirectory(directory, file.identity().epoch())));
+                    new RealDisk(LogDirectories.of(directory, file.identity().epoch())));
             return new DataDirectory(Optional.of(directory), Optional.of(lock), disk, logDisk, file);
         } catch (IOException | RuntimeException e) {
-            release(e, disk, lock);
-            throw refusal(directory.toString(), e);
+            StartFailures.release(e, disk, lock);
+            throw StartFailures.refusal(directory.toString(), e);
         }
     }
 
-    /** Creates the data of a node without files. It has a new id at each start, and nothing is stored on disk. */
+    /** Creates an in-memory directory for a node without files. Such a node has a new id at each startup. */
     public static DataDirectory inMemory(String clusterName) {
         Identity identity = Identity.create(clusterName).started();
         return new DataDirectory(
@@ -91,6 +83,11 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns the path of the directory; empty if nothing is stored on disk. */
     public Optional<Path> path() {
         return path;
+    }
+
+    /** Returns the files for the node's other durable state. */
+    public StateFiles stateFiles() {
+        return new StateFiles(disk, this);
     }
 
     /** Returns the identity of this node. */
@@ -134,7 +131,7 @@ public final class DataDirectory implements AutoCloseable {
                 save(new IdentityFile(file.identity(), false));
             }
             Disk next = logDiskOf(epoch);
-            writeFirstSnapshot(next, meta, state);
+            LogDirectories.writeFirstSnapshot(next, meta, state);
             save(new IdentityFile(file.identity().withCluster(clusterId).withEpoch(epoch), true));
             logDisk = next;
         } catch (IOException e) {
@@ -143,22 +140,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private Disk logDiskOf(Epoch epoch) throws IOException {
-        Disk next = path.isPresent() ? new RealDisk(logDirectory(path.get(), epoch)) : new MemoryDisk();
-        return emptied(next);
-    }
-
-    /** Deletes the files in the directory of a new log, which are left over from an attempt that did not complete. */
-    static Disk emptied(Disk log) throws IOException {
-        for (String name : log.list()) {
-            log.delete(name);
-        }
-        return log;
-    }
-
-    static void writeFirstSnapshot(Disk log, SnapshotMeta meta, Bytes state) throws IOException {
-        try (FileLog fresh = FileLog.open(log, LogOptions.standard(), () -> 0L)) {
-            fresh.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
-        }
+        Disk next = path.isPresent() ? new RealDisk(LogDirectories.of(path.get(), epoch)) : new MemoryDisk();
+        return LogDirectories.emptied(next);
     }
 
     private LogFailedException logNotCreated(Epoch epoch, IOException cause) {
@@ -179,99 +162,13 @@ public final class DataDirectory implements AutoCloseable {
      * Stores the settings with which this node was started, for its next start; durable when this returns. Writes nothing if they are
      * unchanged.
      */
-    public synchronized void started(Map<String, String> said) throws IOException {
-        if (path.isPresent() && !said.equals(LastStart.read(path.get()))) {
-            LastStart.write(disk, said);
+    public synchronized void started(Map<String, String> settings) throws IOException {
+        if (path.isPresent() && !settings.equals(LastStart.read(path.get()))) {
+            LastStart.write(disk, settings);
         }
     }
 
-    /**
-     * Returns the promise that this node made while the nodes of a list bootstrap a cluster.
-     *
-     * @throws StartException if the promise is damaged
-     */
-    public synchronized Optional<Bytes> promise() {
-        try {
-            return PromiseFile.read(disk);
-        } catch (IOException | DamagedException e) {
-            throw refusal(disk.name(), e);
-        }
-    }
-
-    /** Stores a promise; durable when this returns. */
-    public synchronized void storePromise(Bytes promise) {
-        try {
-            PromiseFile.write(disk, promise);
-        } catch (IOException e) {
-            throw new LogFailedException(disk.name() + "/" + PromiseFile.NAME + " could not be written: " + e, e);
-        }
-    }
-
-    /** Returns the newest tie-breaker record that this node knows, as passed to {@link #tieBreakerRecord(String)}. */
-    public synchronized Optional<String> tieBreakerRecord() throws IOException {
-        return disk.list().contains(TIE_BREAKER_RECORD)
-                ? Optional.of(text(disk, TIE_BREAKER_RECORD))
-                : Optional.empty();
-    }
-
-    /** Stores a tie-breaker record, which is one line; durable when this returns. */
-    public synchronized void tieBreakerRecord(String record) throws IOException {
-        storeLine(TIE_BREAKER_RECORD, record);
-    }
-
-    /** Returns the text that was last passed to {@link #storeAlertState}. */
-    public synchronized Optional<String> alertState() throws IOException {
-        return disk.list().contains(ALERT_STATE) ? Optional.of(text(disk, ALERT_STATE)) : Optional.empty();
-    }
-
-    /** Stores what the alerts need after a restart; durable when this returns. */
-    public synchronized void storeAlertState(String state) throws IOException {
-        storeLine(ALERT_STATE, state);
-    }
-
-    /**
-     * Returns the lineage of the discovery table with which this directory was last used.
-     *
-     * @throws StartException if the file is damaged
-     */
-    public synchronized Optional<Lineage> lineage() {
-        try {
-            return disk.list().contains(LINEAGE) ? Optional.of(Lineage.parse(text(disk, LINEAGE))) : Optional.empty();
-        } catch (IOException e) {
-            throw refusal(disk.name(), e);
-        } catch (IllegalArgumentException e) {
-            throw new StartException(
-                    Reason.DATA_DAMAGED,
-                    disk.name() + "/" + LINEAGE + " is damaged, or was written by a newer version of AWA; make sure"
-                            + " that this node uses the same database as before, and delete the file",
-                    e);
-        }
-    }
-
-    /** Stores the lineage of the discovery table; durable when this returns. */
-    public synchronized void storeLineage(Lineage lineage) {
-        try {
-            storeLine(LINEAGE, lineage.content());
-        } catch (AtomicFile.NotCreatedException e) {
-            throw new LogStalledException(disk.name() + "/" + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new LogFailedException(disk.name() + "/" + LINEAGE + " could not be written: " + e, e);
-        }
-    }
-
-    private void storeLine(String name, String line) throws IOException {
-        byte[] text = (line + "\n").getBytes(StandardCharsets.UTF_8);
-        AtomicFile.create(disk, name + ".tmp", name, made -> disk.write(made, 0, text, 0, text.length));
-    }
-
-    private static String text(Disk disk, String name) throws IOException {
-        int length = (int) Math.min(disk.size(name), MAX_TEXT_BYTES);
-        String text = new String(disk.read(name, 0, length), StandardCharsets.UTF_8).strip();
-        disk.release(name);
-        return text;
-    }
-
-    /** Returns whether a node has opened the directory. Must not be called by that node's process, which would lose its lock. */
+    /** Returns true if a running node has locked the directory. That node's own process must not call this method, because it would lose the lock. */
     public static boolean isInUse(Path directory) throws IOException {
         return DirectoryLock.isHeld(directory);
     }
@@ -280,7 +177,7 @@ public final class DataDirectory implements AutoCloseable {
     public static boolean isNew(Path directory) {
         try {
             boolean hasNode = Files.exists(directory.resolve(IdentityFile.NAME));
-            return !hasNode && !(Files.isDirectory(directory) && hasAnyLog(directory));
+            return !hasNode && !(Files.isDirectory(directory) && LogDirectories.hasAnyLog(directory));
         } catch (IOException e) {
             return false; // opening the directory reports the error
         }
@@ -294,7 +191,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public synchronized FileLog openLog(LogOptions options, LongSupplier nanos) {
         try {
-            if (file.hasLog() && !hasSegments(logDisk)) {
+            if (file.hasLog() && !LogDirectories.hasSegments(logDisk)) {
                 throw new DamagedException(
                         logDisk.name(), -1, "the log is missing, so the node's Raft term and vote are lost");
             }
@@ -306,13 +203,13 @@ public final class DataDirectory implements AutoCloseable {
             }
             return log;
         } catch (IOException | DamagedException | NewerFormatException e) {
-            release(e, logDisk);
-            throw refusal(disk.name(), e);
+            StartFailures.release(e, logDisk);
+            throw StartFailures.refusal(disk.name(), e);
         }
     }
 
     /**
-     * Announces that the directory will be closed soon: the next instance that opens it waits for that. Does not block, except for access
+     * Announces that the directory will be closed soon: the next instance that opens it waits instead of failing. Does not block, except for access
      * to the lock file.
      */
     public void announceClose() throws IOException {
@@ -345,33 +242,10 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Prevents all further starts in this directory, because its content is older than what its node has promised.
-     *
-     * <p>Counting starts would not be sufficient: after some of them the directory would appear to be current.
-     */
-    public synchronized void markOutdated(String message) {
-        byte[] text = (message + "\n").getBytes(StandardCharsets.UTF_8);
-        int length = Math.min(text.length, MAX_MESSAGE_BYTES);
-        try {
-            AtomicFile.create(disk, OUTDATED + ".tmp", OUTDATED, made -> disk.write(made, 0, text, 0, length));
-        } catch (AtomicFile.NotCreatedException e) {
-            throw new LogStalledException(disk.name() + "/" + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new LogFailedException(disk.name() + "/" + OUTDATED + " could not be written: " + e, e);
-        }
-    }
-
-    private static void rejectOutdated(Disk disk) throws IOException {
-        if (disk.list().contains(OUTDATED)) {
-            throw new DamagedException(disk.name() + "/" + OUTDATED, -1, text(disk, OUTDATED));
-        }
-    }
-
     private static IdentityFile start(Disk disk, Path directory, String clusterName) throws IOException {
-        rejectOutdated(disk);
+        StateFiles.rejectOutdated(disk);
         Optional<IdentityFile> found = IdentityFile.read(disk);
-        if (found.isEmpty() && hasAnyLog(directory)) {
+        if (found.isEmpty() && LogDirectories.hasAnyLog(directory)) {
             throw new DamagedException(
                     disk.name() + "/" + IdentityFile.NAME,
                     -1,
@@ -385,30 +259,9 @@ public final class DataDirectory implements AutoCloseable {
         return next;
     }
 
-    /** Returns the directory of an epoch's log, and creates it if it does not exist. The logs of former epochs remain in theirs. */
-    static Path logDirectory(Path directory, Epoch epoch) throws IOException {
-        return Files.createDirectories(directory.resolve(epoch.equals(Epoch.FIRST) ? LOG : LOG + "." + epoch.number()));
-    }
-
-    private static boolean hasAnyLog(Path directory) throws IOException {
-        try (Stream<Path> logs = Files.list(directory)) {
-            for (Path log : logs.filter(Files::isDirectory).toList()) {
-                boolean isLog = log.getFileName().toString().matches(LOG + "(\\.\\d+)?");
-                if (isLog && hasSegments(new RealDisk(log))) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean hasSegments(Disk logDisk) throws IOException {
-        return logDisk.list().stream().anyMatch(name -> name.startsWith(LogRecovery.SEGMENT));
-    }
-
     static DirectoryLock lock(Path directory) {
         try {
-            Files.createDirectories(directory.resolve(LOG));
+            Files.createDirectories(directory.resolve(LogDirectories.FIRST));
             return DirectoryLock.take(directory);
         } catch (DirectoryLock.HeldException e) {
             throw new StartException(
@@ -416,36 +269,7 @@ public final class DataDirectory implements AutoCloseable {
                     "the data directory " + directory + " is in use by " + e.getMessage()
                             + "; stop it, or configure another directory for this server (awa.data)");
         } catch (IOException e) {
-            throw refusal(directory.toString(), e);
+            throw StartFailures.refusal(directory.toString(), e);
         }
-    }
-
-    static void release(Exception cause, AutoCloseable... held) {
-        for (AutoCloseable each : held) {
-            try {
-                each.close();
-            } catch (Exception e) {
-                cause.addSuppressed(e);
-            }
-        }
-    }
-
-    static RuntimeException refusal(String directory, Exception e) {
-        if (e instanceof DamagedException) {
-            return new StartException(Reason.DATA_DAMAGED, String.valueOf(e.getMessage()), e);
-        }
-        if (e instanceof NewerFormatException) {
-            return new StartException(Reason.INCOMPLETE, String.valueOf(e.getMessage()), e);
-        }
-        if (e instanceof IOException) {
-            String why = e instanceof AccessDeniedException ? "access denied to " + e.getMessage() : e.toString();
-            return new StartException(
-                    Reason.DATA_NOT_WRITABLE,
-                    "the data directory " + directory + " cannot be written: " + why + "; make sure that the user "
-                            + Ownership.processUser() + " can write there and that there is free space,"
-                            + " or configure another directory (awa.data)",
-                    e);
-        }
-        return e instanceof RuntimeException same ? same : new IllegalStateException(e);
     }
 }

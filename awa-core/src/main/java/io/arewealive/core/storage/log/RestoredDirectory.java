@@ -49,13 +49,13 @@ public final class RestoredDirectory {
             requireEmpty(directory);
             Files.createDirectories(directory);
         } catch (IOException e) {
-            throw DataDirectory.refusal(directory.toString(), e);
+            throw StartFailures.refusal(directory.toString(), e);
         }
         try {
             fill(directory, node, clusterId, clusterName, said, meta, state);
         } catch (IOException | RuntimeException e) {
             clear(directory, e);
-            throw DataDirectory.refusal(directory.toString(), e);
+            throw StartFailures.refusal(directory.toString(), e);
         }
     }
 
@@ -71,7 +71,7 @@ public final class RestoredDirectory {
         Files.write(directory.resolve(MARKER), new byte[0]);
         DirectoryLock lock = DataDirectory.lock(directory);
         try (RealDisk disk = new RealDisk(directory)) {
-            Path log = DataDirectory.logDirectory(directory, Epoch.FIRST);
+            Path log = LogDirectories.of(directory, Epoch.FIRST);
             try (FileLog fresh = FileLog.open(new RealDisk(log), LogOptions.standard(), () -> 0L)) {
                 fresh.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
             }

@@ -49,7 +49,7 @@ public final class SurvivorDirectory implements AutoCloseable {
         RealDisk disk = new RealDisk(directory);
         try {
             IdentityFile file = IdentityFile.read(disk).orElseThrow();
-            Path log = DataDirectory.logDirectory(directory, file.identity().epoch());
+            Path log = LogDirectories.of(directory, file.identity().epoch());
             RealDisk logDisk = new RealDisk(log);
             try {
                 LocalizedNames.migrate(logDisk);
@@ -59,8 +59,8 @@ public final class SurvivorDirectory implements AutoCloseable {
                 logDisk.close();
             }
         } catch (IOException | RuntimeException e) {
-            DataDirectory.release(e, disk, lock);
-            throw DataDirectory.refusal(directory.toString(), e);
+            StartFailures.release(e, disk, lock);
+            throw StartFailures.refusal(directory.toString(), e);
         }
     }
 
@@ -76,7 +76,7 @@ public final class SurvivorDirectory implements AutoCloseable {
 
     /** Returns the directory of its log. */
     public Path log() throws IOException {
-        return DataDirectory.logDirectory(directory, identity().epoch());
+        return LogDirectories.of(directory, identity().epoch());
     }
 
     /**
@@ -86,11 +86,11 @@ public final class SurvivorDirectory implements AutoCloseable {
      */
     public void continueIn(Epoch epoch, SnapshotMeta meta, Bytes data) {
         try {
-            Disk log = DataDirectory.emptied(new RealDisk(DataDirectory.logDirectory(directory, epoch)));
-            DataDirectory.writeFirstSnapshot(log, meta, data);
+            Disk log = LogDirectories.emptied(new RealDisk(LogDirectories.of(directory, epoch)));
+            LogDirectories.writeFirstSnapshot(log, meta, data);
             new IdentityFile(identity().withEpoch(epoch), true).write(disk);
         } catch (IOException | RuntimeException e) {
-            throw DataDirectory.refusal(directory.toString(), e);
+            throw StartFailures.refusal(directory.toString(), e);
         }
     }
 

@@ -1,0 +1,66 @@
+package io.arewealive.core.storage.log;
+
+import io.arewealive.StartException;
+import io.arewealive.StartException.Reason;
+import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.consensus.discovery.Lineage;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.core.consensus.raft.RaftEffect;
+import io.arewealive.core.consensus.raft.SnapshotMeta;
+import io.arewealive.node.NodeId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Finds and prepares the subdirectories of a data directory that contain logs. Each epoch has its own subdirectory. */
+final class LogDirectories {
+
+    /** The name for the first epoch. Later epochs append their number. */
+    static final String FIRST = "log";
+
+    private LogDirectories() {}
+
+    /** Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their directories. */
+    static Path of(Path directory, Epoch epoch) throws IOException {
+        return Files.createDirectories(directory.resolve(epoch.equals(Epoch.FIRST) ? FIRST : FIRST + "." + epoch.number()));
+    }
+
+    static boolean hasAnyLog(Path directory) throws IOException {
+        try (Stream<Path> logs = Files.list(directory)) {
+            for (Path log : logs.filter(Files::isDirectory).toList()) {
+                boolean isLog = log.getFileName().toString().matches(FIRST + "(\\.\\d+)?");
+                if (isLog && hasSegments(new RealDisk(log))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    static boolean hasSegments(Disk logDisk) throws IOException {
+        return logDisk.list().stream().anyMatch(name -> name.startsWith(LogRecovery.SEGMENT));
+    }
+
+    /** Deletes the files in the directory of a new log, which are left over from an attempt that did not complete. */
+    static Disk emptied(Disk log) throws IOException {
+        for (String name : log.list()) {
+            log.delete(name);
+        }
+        return log;
+    }
+
+    static void writeFirstSnapshot(Disk log, SnapshotMeta meta, Bytes state) throws IOException {
+        try (FileLog fresh = FileLog.open(log, LogOptions.standard(), () -> 0L)) {
+            fresh.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
+        }
+    }
+}
