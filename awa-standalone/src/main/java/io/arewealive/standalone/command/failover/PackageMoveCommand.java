@@ -1,0 +1,148 @@
+package io.arewealive.standalone.command.failover;
+
+import static io.arewealive.standalone.command.failover.KnownPackages.definition;
+import static io.arewealive.standalone.command.failover.KnownPackages.definitions;
+import static io.arewealive.standalone.command.failover.KnownPackages.existing;
+import static io.arewealive.standalone.command.failover.KnownPackages.packages;
+import io.arewealive.command.CommandId;
+import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.packages.records.DesiredPackageState;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageVariables;
+import io.arewealive.failover.PackageChange;
+import io.arewealive.failover.PackageStatus;
+import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.failover.Packages;
+import io.arewealive.jmx.Server;
+import io.arewealive.node.Node;
+import io.arewealive.standalone.cli.CommandFailed;
+import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Group;
+import io.arewealive.standalone.cli.Shell;
+import io.arewealive.standalone.cli.Times;
+import io.arewealive.standalone.client.ServerCommand;
+import io.arewealive.standalone.client.WriteCommand;
+import io.arewealive.standalone.text.JsonText;
+import io.arewealive.standalone.text.PackageText;
+import io.arewealive.standalone.text.PlacementText;
+import io.arewealive.status.Section;
+import io.arewealive.text.SectionTable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "move",
+        description = "Move a package to a node, and prefer that node from now on.",
+        footer = {
+            "",
+            "The command waits until the package runs on that node. If the node fails, the package fails over",
+            "and returns once the node has been back for 10 seconds. To cancel this, run awa package unbind."
+        })
+final class PackageMoveCommand extends PackageChangeCommand {
+
+    @Parameters(index = "1", paramLabel = "NODE", description = "Name of a node that has the control script.")
+    private String node = "";
+
+    @Option(
+            names = "--force",
+            description = "Move the package even if its current node is unreachable. First make sure that"
+                    + " the package no longer runs there.")
+    private boolean force;
+
+    @Option(
+            names = "--once",
+            description = "Move the package without making the node its preferred node. The package does not fail"
+                    + " back after that node fails.")
+    private boolean once;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = Times.class,
+            description = "How long to wait for the move, for example 90s or 5m. After that, the command"
+                    + " exits with 124 and the move continues (default: as long as stopping and"
+                    + " starting the package may take).")
+    private @Nullable Duration wait;
+
+    PackageMoveCommand(Shell shell) {
+        super(shell);
+    }
+
+    @Override
+    protected Outcome edit(Server server, CommandId id, Duration timeout) {
+        DesiredPackageState former = KnownPackages.desiredState(server, name());
+        Outcome outcome = super.edit(server, id, timeout);
+        if (!outcome.isDone()) {
+            return outcome;
+        }
+        if (!KnownPackages.desiredState(server, name()).run()) {
+            if (once) {
+                shell().say("awa: " + name() + " is halted, so it stays bound to " + node
+                        + "; when it has started there, run: awa package unbind " + name());
+            }
+            return outcome;
+        }
+        String target = KnownPackages.requireNode(server, node);
+        if (!once) {
+            KnownPackages.awaitArrival(shell(), server, name(), target, true, Optional.ofNullable(wait));
+            return outcome;
+        }
+        Runnable cancel = () -> cancel(server, former, target, timeout);
+        var onSignal = Threads.helper("awa-stop", cancel);
+        Runtime.getRuntime().addShutdownHook(onSignal);
+        try {
+            KnownPackages.awaitArrival(shell(), server, name(), target, false, Optional.ofNullable(wait));
+        } catch (CommandFailed e) {
+            if (e.exitCode() != Exit.NOT_FINISHED) {
+                cancel.run();
+            }
+            throw e;
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(onSignal);
+        }
+        return unbind(server, timeout);
+    }
+
+    /** Restores the binding and ban from before the move. It unbinds first, because a move may be refused now. */
+    private void cancel(Server server, DesiredPackageState former, String target, Duration timeout) {
+        if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {
+            return; // keep the binding of a later move
+        }
+        List<PackageChange> changes = new ArrayList<>(List.of(PackageChange.unbind(name())));
+        former.move().ifPresent(bound -> changes.add(PackageChange.move(name(), bound)));
+        Duration ban =
+                Duration.between(server.status().takenAt(), former.ban().getOrDefault(target, Instant.EPOCH));
+        if (ban.toSeconds() > 0) {
+            changes.add(PackageChange.ban(name(), target, ban));
+        }
+        for (PackageChange each : changes) {
+            Outcome outcome =
+                    new ServerPackages(server).change(server.packages().newCommandId(), each, timeout);
+            if (!outcome.isDone()) {
+                shell().say("warning: the previous binding or ban of " + name() + " could not be restored: "
+                        + outcome.explain());
+            }
+        }
+    }
+
+    private Outcome unbind(Server server, Duration timeout) {
+        return new ServerPackages(server)
+                .change(server.packages().newCommandId(), PackageChange.unbind(name()), timeout);
+    }
+
+    @Override
+    PackageChange change() {
+        return PackageChange.move(name(), node).forced(force);
+    }
+}
