@@ -167,11 +167,11 @@ final class AlertWorld {
                     followers.forEach(host -> host.diskBusyUntil = Long.MAX_VALUE / 2);
                     if (losesQuorum) {
                         cluster.run(Duration.ofSeconds(90));
-                        followers.forEach(host -> cluster.cut(leader.number(), host.number()));
+                        followers.forEach(host -> cluster.network.cut(leader.number(), host.number()));
                     }
                     cluster.run(Duration.ofSeconds(100));
                     assertEquals(Set.of("raised"), Set.copyOf(inbox.statesOf(ProblemCode.WRITES_STALLED)));
-                    cluster.heal();
+                    cluster.network.heal();
                     followers.forEach(Faults::repairDisk);
                     cluster.run(Duration.ofSeconds(40));
                 },

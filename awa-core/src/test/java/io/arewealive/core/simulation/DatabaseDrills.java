@@ -66,15 +66,15 @@ final class DatabaseDrills {
     private void separateAll() {
         begin("instances that reach only the database");
         List<SimHost> all = simulation.running();
-        cluster.together(() -> all.forEach(one -> all.stream()
+        cluster.network.together(() -> all.forEach(one -> all.stream()
                 .filter(other -> other != one)
-                .forEach(other -> cluster.cut(one.number(), other.number()))));
+                .forEach(other -> cluster.network.cut(one.number(), other.number()))));
         cluster.run(SOON);
         LogHead head = database.head().orElseThrow();
         cluster.run(SOON);
         assertEquals(head.term(), database.head().orElseThrow().term(), "the leader keeps changing");
         write(cluster.hosts.get(head.owner().orElseThrow()), "alone");
-        cluster.heal();
+        cluster.network.heal();
         simulation.progress.requireWork("the partition");
         cluster.run(SOON);
     }

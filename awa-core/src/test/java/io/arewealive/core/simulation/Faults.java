@@ -65,8 +65,8 @@ final class Faults {
     /** Returns when everything is repaired, except that some nodes may be down. */
     void inject() {
         simulation.leaseSwitches.start();
-        cluster.lossPercent = random.nextInt(2) * random.nextInt(4);
-        cluster.slowPercent = random.nextInt(3);
+        cluster.network.lossPercent = random.nextInt(2) * random.nextInt(4);
+        cluster.network.slowPercent = random.nextInt(3);
         storages().forEach(each -> each.faultPercent = random.nextInt(3) * random.nextInt(15));
         cluster.witness.ifPresent(each -> each.onChange = () -> {
             simulation.trace.print("tie-breaker", each.record.orElseThrow().text());
@@ -87,8 +87,8 @@ final class Faults {
         cluster.run(Duration.ofNanos(Math.max(0, isolatedUntilNanos - cluster.nanos())));
         haveEnded = true;
         simulation.trace.print("faults", "end");
-        cluster.lossPercent = 0;
-        cluster.slowPercent = 0;
+        cluster.network.lossPercent = 0;
+        cluster.network.slowPercent = 0;
         storages().forEach(each -> each.faultPercent = 0);
         while (!repairs.isEmpty()) {
             repairs.remove(0).run();
@@ -267,10 +267,10 @@ final class Faults {
     }
 
     private void cutOneWay(List<SimHost> from, List<SimHost> to, long nanos) {
-        Consumer<BiConsumer<Integer, Integer>> forLinks = change -> cluster.together(() ->
+        Consumer<BiConsumer<Integer, Integer>> forLinks = change -> cluster.network.together(() ->
                 from.forEach(one -> to.forEach(other -> change.accept(one.number(), other.number()))));
-        forLinks.accept(cluster::cutOneWay);
-        repairAfter(nanos, () -> forLinks.accept(cluster::reconnect));
+        forLinks.accept(cluster.network::cutOneWay);
+        repairAfter(nanos, () -> forLinks.accept(cluster.network::reconnect));
     }
 
     private void jumpClocks(List<SimHost> hosts, long millis) {

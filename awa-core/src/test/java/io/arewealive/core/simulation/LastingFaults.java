@@ -103,7 +103,7 @@ final class LastingFaults {
             case PARTITION ->
                 simulation.running().stream()
                         .filter(other -> other != host)
-                        .forEach(other -> cluster.cut(host.number(), other.number()));
+                        .forEach(other -> cluster.network.cut(host.number(), other.number()));
         }
     }
 

@@ -117,11 +117,11 @@ final class MovedDirectories {
 
     private void updateNetworks() {
         if (separatesNetworks) {
-            cluster.together(() -> {
-                cluster.heal();
+            cluster.network.together(() -> {
+                cluster.network.heal();
                 nodes.forEach(one -> nodes.stream()
                         .filter(other -> !cluster.host(one).databaseCopy.equals(cluster.host(other).databaseCopy))
-                        .forEach(other -> cluster.cut(one, other)));
+                        .forEach(other -> cluster.network.cut(one, other)));
             });
         }
     }
@@ -159,7 +159,7 @@ final class MovedDirectories {
                 if (cluster.host(number).isUp()) {
                     var write = new KvWrite.Set("key" + writes++, KvValue.of("value"), 0);
                     tokens.put(
-                            number, cluster.write(number, cluster.newCommandId(number), write, Duration.ofMillis(250)));
+                            number, cluster.client.write(number, cluster.client.newCommandId(number), write, Duration.ofMillis(250)));
                 }
             }
             cluster.run(Duration.ofMillis(Math.min(left, 1_000)));

@@ -44,7 +44,7 @@ final class NodeProcess extends SimProcess {
     }
 
     void request(LongFunction<Input> input, Consumer<Object> then) {
-        callers.put(simulation.cluster.request(host, input), then);
+        callers.put(simulation.cluster.client.request(host, input), then);
     }
 
     void executed(Effect effect) {

@@ -129,7 +129,7 @@ public abstract class SimProcess {
     }
 
     private long delay(boolean isCertain) {
-        return isCertain || world.random.nextInt(25) < cluster.slowPercent
+        return isCertain || world.random.nextInt(25) < cluster.network.slowPercent
                 ? world.random.nextLong(Plan.any(world.random, 2, 5) * SECOND)
                 : 0;
     }

@@ -124,7 +124,7 @@ final class SimRuntime {
             host.log
                     .orElseThrow()
                     .readSnapshot(work.meta(), work.offset(), work.maxBytes())
-                    .ifPresent(part -> cluster.send(
+                    .ifPresent(part -> cluster.network.send(
                             host,
                             work.to(),
                             new Message.Raft(new RaftMessage.SnapshotChunk(
@@ -137,11 +137,11 @@ final class SimRuntime {
                 && host.protocol < Protocol.NEIGHBOURS) {
             executeNow(host, new Effect.Broadcast(send.message()));
         } else if (effect instanceof Effect.Send send) {
-            cluster.send(host, send.to(), send.message());
+            cluster.network.send(host, send.to(), send.message());
         } else if (effect instanceof Effect.Broadcast broadcast) {
             cluster.hosts.keySet().stream()
                     .filter(id -> !id.equals(host.id))
-                    .forEach(id -> cluster.send(host, id, broadcast.message()));
+                    .forEach(id -> cluster.network.send(host, id, broadcast.message()));
         } else if (effect instanceof Effect.Dial dial) {
             SimHost target = cluster.hosts.get(dial.node());
             boolean listens =
@@ -150,7 +150,7 @@ final class SimRuntime {
                     && !target.isUp()
                     && !target.isOff
                     && !listens
-                    && cluster.connected(host.id, dial.node())) {
+                    && cluster.network.connected(host.id, dial.node())) {
                 cluster.post(host.id, new Input.DialRefused(dial.node()));
             }
         } else if (effect instanceof Effect.NewEpoch begun) {
@@ -187,7 +187,7 @@ final class SimRuntime {
             host.id = adopt.reserved();
             cluster.hosts.put(host.id, host);
             cluster.post(host.id, new Input.NodeIdChanged(host.id));
-            cluster.updateViews();
+            cluster.network.updateViews();
         } else if (effect instanceof Effect.CommandDone done) {
             host.answer(cluster.nanos(), done.token(), done.outcome());
         } else if (effect instanceof Effect.CommittedIndex reached) {
@@ -228,7 +228,7 @@ final class SimRuntime {
         } else if (effect instanceof Effect.SetSuspectedNodes lost) {
             host.lostNodes = lost.nodes();
         } else if (effect instanceof Effect.SetMemberAddresses members) {
-            cluster.setViewSuspended(host, members.suspendsView());
+            cluster.network.setViewSuspended(host, members.suspendsView());
         } else if (effect instanceof Effect.LogLine note) {
             host.logLines.add(note.text());
         }

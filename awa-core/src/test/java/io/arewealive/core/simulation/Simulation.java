@@ -92,13 +92,13 @@ final class Simulation extends World {
     Simulation run(Runnable disturbances, Runnable afterFaults) {
         try {
             trace.print(plan, "");
-            cluster.together(() -> IntStream.range(0, plan.size()).forEach(any -> add(Optional.empty())));
+            cluster.network.together(() -> IntStream.range(0, plan.size()).forEach(any -> add(Optional.empty())));
             cluster.settle(
                     Progress.LIMIT,
                     IntStream.rangeClosed(1, Plan.any(random, 1, plan.size())).toArray());
             clients.start();
             repeat(SimPackages.TICK, packages::tick);
-            repeat(2 * SECOND, cluster::search);
+            repeat(2 * SECOND, cluster.network::search);
             repeat(50 * MILLI, work::checkLeases);
             disturbances.run();
             afterFaults.run();

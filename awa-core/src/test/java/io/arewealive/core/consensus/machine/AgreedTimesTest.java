@@ -115,13 +115,13 @@ class AgreedTimesTest {
         cluster.run(Duration.ofSeconds(20));
         Instant before = statusOf(3, 1).since();
         Instant cut = Instant.ofEpochMilli(cluster.now().wallMillis());
-        cluster.cut(3, 1);
-        cluster.cut(3, 2);
+        cluster.network.cut(3, 1);
+        cluster.network.cut(3, 2);
         awaitState(3, 1, NodeState.OFFLINE);
         cluster.run(Duration.ofSeconds(2));
         assertFalse(statusOf(3, 1).since().isBefore(cut));
         assertEquals(before, statusOf(2, 1).since());
-        cluster.heal();
+        cluster.network.heal();
         cluster.settle(SOON, 1, 2, 3);
         cluster.run(Duration.ofSeconds(2));
         assertSameTimes(1, 2, 3);

@@ -93,12 +93,12 @@ class ArrivalTest {
     void firstNodeThatLostItsDataBootstrapsNoSecondCluster(long millisUntilContact) {
         startThree();
         cluster.kill(1);
-        cluster.cut(4, 2);
-        cluster.cut(4, 3);
+        cluster.network.cut(4, 2);
+        cluster.network.cut(4, 3);
         var wiped = cluster.startFirst(named(4, "n1", 7801), Duration.ofMillis(1_200));
         cluster.run(Duration.ofMillis(millisUntilContact));
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.runUntil(
                 SOON,
                 "the node is refused",
@@ -172,14 +172,14 @@ class ArrivalTest {
     void firstNodeBootstrapsWithoutContactAndOthersJoin() {
         var first = cluster.startFirst(named(1, "n1", 7801), Duration.ofMillis(1_200));
         cluster.start(2, false);
-        long edit = cluster.edit(1, cluster.newCommandId(1), new TableEdit.Add(named(9, "n9", 7809)), SOON);
+        long edit = cluster.client.edit(1, cluster.client.newCommandId(1), new TableEdit.Add(named(9, "n9", 7809)), SOON);
         cluster.run(Duration.ofMillis(1_100));
         assertTrue(first.clusterId.isEmpty(), "bootstrapped too early");
 
         cluster.settle(Duration.ofSeconds(2), 1, 2);
         assertInstanceOf(
                 Outcome.Done.class,
-                cluster.await(1, edit),
+                cluster.client.await(1, edit),
                 "a command submitted before the bootstrap is executed after it");
     }
 
@@ -245,7 +245,7 @@ class ArrivalTest {
         cluster.settle(SOON, 1);
         var reserved = new Node(
                 LocalCluster.id(9), "web", "127.0.0.1", 7900, Lifetime.PERMANENT, Votes.AUTO, false, false, false);
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(1, new TableEdit.Add(reserved)));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(reserved)));
         long before = cluster.host(1).snapshot().table().version();
 
         cluster.join(named(5, "web", 7905), false);
@@ -273,7 +273,7 @@ class ArrivalTest {
         var invalidHost =
                 new Node(LocalCluster.id(9), "web", "%s%n", 7900, Lifetime.PERMANENT, Votes.AUTO, false, false, false);
 
-        var added = assertInstanceOf(Outcome.Refused.class, cluster.editAndWait(1, new TableEdit.Add(invalidHost)));
+        var added = assertInstanceOf(Outcome.Refused.class, cluster.client.editAndWait(1, new TableEdit.Add(invalidHost)));
         var joining = cluster.join(named(5, "-exec", 7905), false);
         cluster.runUntil(
                 SOON,
@@ -293,7 +293,7 @@ class ArrivalTest {
         cluster.settle(SOON, 1);
         var reserved = new Node(
                 LocalCluster.id(9), "web", "127.0.0.1", 7900, Lifetime.PERMANENT, Votes.AUTO, false, false, false);
-        cluster.editAndWait(1, new TableEdit.Add(reserved));
+        cluster.client.editAndWait(1, new TableEdit.Add(reserved));
 
         var a = cluster.join(named(5, "web", 7905), false);
         var b = cluster.join(named(6, "web", 7906), false);
@@ -364,7 +364,7 @@ class ArrivalTest {
         startThree();
         int leader = cluster.leader();
 
-        var outcome = cluster.editAndWait(leader % 3 + 1, new TableEdit.Delete(LocalCluster.id(leader), true));
+        var outcome = cluster.client.editAndWait(leader % 3 + 1, new TableEdit.Delete(LocalCluster.id(leader), true));
         assertInstanceOf(Outcome.Done.class, outcome);
         var expelled = cluster.host(leader);
         cluster.runUntil(
@@ -374,7 +374,7 @@ class ArrivalTest {
         int a = leader % 3 + 1;
         int b = a % 3 + 1;
         cluster.settle(SOON, a, b);
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(a, update(a)), "the other nodes continue");
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(a, update(a)), "the other nodes continue");
 
         cluster.kill(leader);
         cluster.boot(expelled);
@@ -394,7 +394,7 @@ class ArrivalTest {
                 false,
                 false,
                 false);
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(a, new TableEdit.Add(added)));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(a, new TableEdit.Add(added)));
         cluster.boot(expelled);
         cluster.settle(SOON, 1, 2, 3);
         assertEquals(
@@ -416,7 +416,7 @@ class ArrivalTest {
         int leader = cluster.leader();
         int other = 3 - leader;
 
-        cluster.editAndWait(other, new TableEdit.Delete(LocalCluster.id(leader), true));
+        cluster.client.editAndWait(other, new TableEdit.Delete(LocalCluster.id(leader), true));
 
         cluster.runUntil(
                 SOON,
@@ -426,7 +426,7 @@ class ArrivalTest {
                 SOON,
                 "the other node is the leader",
                 () -> cluster.host(other).snapshot().status().leader().equals(Optional.of("n" + other)));
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(other, update(other)));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(other, update(other)));
     }
 
     private static TableEdit update(int number) {

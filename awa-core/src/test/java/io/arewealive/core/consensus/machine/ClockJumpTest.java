@@ -92,7 +92,7 @@ class ClockJumpTest {
             cluster.run(Duration.ofMillis(10));
             cluster.clockMillis += Duration.ofDays(1).toMillis();
 
-            long token = cluster.request(2, each -> new Input.QueryStatus(each, 1_000_000_000));
+            long token = cluster.client.request(2, each -> new Input.QueryStatus(each, 1_000_000_000));
             cluster.runUntil(
                     Duration.ofSeconds(1),
                     "the status",

@@ -96,9 +96,9 @@ class CommandTextsTest {
     }
 
     private Outcome submit(int node, String author, Command command) {
-        return cluster.await(
+        return cluster.client.await(
                 node,
-                cluster.request(
+                cluster.client.request(
                         node,
                         token -> new Input.Submit(
                                 token, new CommandId(new UUID(7, ++lastId)), author, command, TIMEOUT.toNanos())));
@@ -115,7 +115,7 @@ class CommandTextsTest {
         cluster.kill(2);
         cluster.boot(cluster.host(2));
         cluster.settle(TIMEOUT, 1, 2);
-        long token = cluster.request(1, Input.TakeSnapshot::new);
+        long token = cluster.client.request(1, Input.TakeSnapshot::new);
         cluster.runUntil(TIMEOUT, "a snapshot", () -> cluster.host(1).answers.containsKey(token));
         cluster.start(3, false);
         cluster.settle(TIMEOUT, 1, 2, 3);

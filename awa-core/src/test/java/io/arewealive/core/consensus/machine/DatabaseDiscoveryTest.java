@@ -130,12 +130,12 @@ class DatabaseDiscoveryTest {
                 "the third row",
                 () -> status(1).nodes().size() == 3 || status(2).nodes().size() == 3);
 
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
         cluster.run(Duration.ofSeconds(2));
         assertEquals(List.of("n1", "n2"), status(1).voters());
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.runUntil(SOON, "three voters", () -> status(1).voters().size() == 3);
     }
 
@@ -203,21 +203,21 @@ class DatabaseDiscoveryTest {
         cluster.kill(1);
         database.start(2);
         cluster.settle(LONG, 2);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         database.disconnect(1);
 
         cluster.boot(cluster.host(1));
 
-        assertFalse(cluster.writeAndWait(1, new KvWrite.Grant(SOON)).isDone());
+        assertFalse(cluster.client.writeAndWait(1, new KvWrite.Grant(SOON)).isDone());
         database.cutOff.clear();
         cluster.run(LONG);
-        assertFalse(cluster.writeAndWait(1, new KvWrite.Grant(SOON)).isDone());
+        assertFalse(cluster.client.writeAndWait(1, new KvWrite.Grant(SOON)).isDone());
     }
 
     @Test
     void instanceThatCannotReachTheRegisteredOnesFormsNoCluster() {
         startThree();
-        IntStream.of(1, 2, 3).forEach(other -> cluster.cut(4, other));
+        IntStream.of(1, 2, 3).forEach(other -> cluster.network.cut(4, other));
 
         database.start(4);
         cluster.run(LONG);
@@ -229,7 +229,7 @@ class DatabaseDiscoveryTest {
     @Tag("slow")
     void timeWithoutTheDatabaseDoesNotCountAsSilence() {
         startThree();
-        IntStream.of(1, 2, 3).forEach(other -> cluster.cut(4, other));
+        IntStream.of(1, 2, 3).forEach(other -> cluster.network.cut(4, other));
         database.start(4);
         cluster.run(SOON);
         database.disconnect(1, 2, 3, 4);
@@ -288,8 +288,8 @@ class DatabaseDiscoveryTest {
         database.recover = true;
         startThree();
 
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
         cluster.run(LONG);
 
         write(1, "key");
@@ -300,17 +300,17 @@ class DatabaseDiscoveryTest {
     void isolatedMajorityStopsLongBeforeTheMinorityRecovers() {
         database.recover = true;
         startThree();
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
         database.disconnect(1, 2);
 
         cluster.run(SimDatabase.TIMEOUT.dividedBy(2).plusMillis(200));
 
         assertEquals(Epoch.FIRST, cluster.host(3).epoch);
         assertProblem(1, "cannot reach the database or some of the other nodes");
-        assertFalse(cluster.writeAndWait(1, new KvWrite.Grant(SOON)).isDone());
+        assertFalse(cluster.client.writeAndWait(1, new KvWrite.Grant(SOON)).isDone());
         cluster.settle(LONG, 3);
-        cluster.heal();
+        cluster.network.heal();
         database.cutOff.clear();
         cluster.settle(LONG, 1, 2, 3);
     }
@@ -320,8 +320,8 @@ class DatabaseDiscoveryTest {
     void majorityWithoutDatabaseStopsWhileDeletedNodeWaitsInTheTable() {
         database.recover = true;
         startThree();
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
         database.disconnect(3);
         cluster.runUntil(LONG, "the deletion", () -> status(1).nodes().size() == 2);
         database.cutOff.clear();
@@ -370,11 +370,11 @@ class DatabaseDiscoveryTest {
         for (int away = 1; away <= 2; away++) {
             cluster.run(SOON);
             cluster.host(away).frozen = true;
-            cluster.cut(1, 2);
+            cluster.network.cut(1, 2);
             cluster.run(SimDatabase.TIMEOUT.multipliedBy(2));
             assertEquals(1, status(3 - away).nodes().size());
 
-            cluster.heal();
+            cluster.network.heal();
             cluster.host(away).frozen = false;
 
             cluster.settle(LONG, 1, 2);
@@ -429,12 +429,12 @@ class DatabaseDiscoveryTest {
     }
 
     private void write(int number, String key) {
-        cluster.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
+        cluster.client.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                 .orElseThrow();
     }
 
     private long grant(int number) {
-        return cluster.writeAndWait(number, new KvWrite.Grant(SOON))
+        return cluster.client.writeAndWait(number, new KvWrite.Grant(SOON))
                 .orElseThrow()
                 .lease();
     }

@@ -59,12 +59,12 @@ class DatabaseLineageTest {
         SimDatabase local = other.equals("copy") ? shared.copy() : shared.another();
         add(2);
         write(2);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         local.boot(1);
         cluster.settle(LONG, 1);
         experiment(1);
         cluster.stop(1);
-        cluster.heal();
+        cluster.network.heal();
         long term = status(2).term();
         if (!isServerRunning) {
             cluster.stop(2);
@@ -98,14 +98,14 @@ class DatabaseLineageTest {
         form(1, 2, 3);
         cluster.kill(3);
         SimDatabase local = other.equals("copy") ? shared.copy() : shared.another();
-        cluster.cut(3, 1);
-        cluster.cut(3, 2);
+        cluster.network.cut(3, 1);
+        cluster.network.cut(3, 2);
         local.boot(3);
         cluster.run(LONG);
         experiment(3);
         write(1);
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.run(LONG);
 
         write(2);
@@ -128,7 +128,7 @@ class DatabaseLineageTest {
         shared.copy().boot(2);
         cluster.afterStep = (host, effects) -> assertFalse(has(1, "experiment0"));
         for (int i = 0; i < 100; i++) {
-            cluster.write(2, cluster.newCommandId(2), new KvWrite.Set("experiment0", KvValue.of("value"), 0), SOON);
+            cluster.client.write(2, cluster.client.newCommandId(2), new KvWrite.Set("experiment0", KvValue.of("value"), 0), SOON);
             cluster.run(Duration.ofMillis(100));
         }
 
@@ -155,7 +155,7 @@ class DatabaseLineageTest {
     @Test
     void movedNodeWaitsWhileItMeetsOtherKeys() {
         form(1, 2);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         restart(2, shared.another());
 
         for (int i = 0; i < 10; i++) {
@@ -175,14 +175,14 @@ class DatabaseLineageTest {
         write(1);
         cluster.join(LocalCluster.node(3, lifetime), false);
         cluster.kill(3);
-        cluster.cut(3, 1);
-        cluster.cut(3, 2);
+        cluster.network.cut(3, 1);
+        cluster.network.cut(3, 2);
         local.boot(3);
         cluster.settle(LONG, 3);
         assertEquals(2, status(3).epoch());
         experiment(3);
         cluster.stop(3);
-        cluster.heal();
+        cluster.network.heal();
 
         shared.boot(3);
         cluster.run(LONG);
@@ -395,7 +395,7 @@ class DatabaseLineageTest {
 
     private void set(int number, String key) {
         assertTrue(
-                cluster.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
+                cluster.client.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                         .isDone(),
                 cluster::describe);
     }

@@ -107,7 +107,7 @@ class DatabaseQuorumTest {
 
         assertEquals(head, database.head());
         assertTrue(status(1).quorum()
-                && cluster.read(1, "first", SOON).orElseThrow().isPresent());
+                && cluster.client.read(1, "first", SOON).orElseThrow().isPresent());
         assertNotEquals(head, database.head(), "a linearizable read still needs a write");
         database.disconnect(1);
         cluster.runUntil(SOON, "no quorum", () -> !status(1).quorum());
@@ -117,7 +117,7 @@ class DatabaseQuorumTest {
     void newInstanceThatRegistersSlowlyDoesNotUnseatTheOnlyOne() {
         form(1);
         long term = status(1).term();
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         database.hangsUntilNanos = cluster.nanos() + Duration.ofMillis(800).toNanos();
         database.start(2);
         cluster.run(Duration.ofMillis(700));
@@ -134,8 +134,8 @@ class DatabaseQuorumTest {
     void newInstanceCountsLeasesFromItsFirstLookAtTheDatabase() {
         form(1);
         long lease =
-                cluster.writeAndWait(1, new KvWrite.Grant(SOON)).orElseThrow().lease();
-        cluster.writeAndWait(1, new KvWrite.Set("held", KvValue.of("value"), lease))
+                cluster.client.writeAndWait(1, new KvWrite.Grant(SOON)).orElseThrow().lease();
+        cluster.client.writeAndWait(1, new KvWrite.Set("held", KvValue.of("value"), lease))
                 .orElseThrow();
 
         lose(1);
@@ -281,13 +281,13 @@ class DatabaseQuorumTest {
         form(1);
 
         database.disconnect(1);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         database.start(2);
 
         cluster.settle(SOON, 2);
         assertFalse(write(1, "second"));
         assertProblem(1, "missing: the database");
-        cluster.heal();
+        cluster.network.heal();
         database.cutOff.clear();
         cluster.settle(SOON, 1, 2);
     }
@@ -297,9 +297,9 @@ class DatabaseQuorumTest {
         form(3);
         long term = status(1).term();
 
-        cluster.cut(1, 2);
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 2);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
         cluster.run(LONG);
 
         assertTrue(write(1, "second"));
@@ -323,7 +323,7 @@ class DatabaseQuorumTest {
         form(2);
 
         IntStream.range(0, 500)
-                .forEach(count -> cluster.writeAndWait(1, new KvWrite.Set("key", KvValue.of("x".repeat(2_000)), 0))
+                .forEach(count -> cluster.client.writeAndWait(1, new KvWrite.Set("key", KvValue.of("x".repeat(2_000)), 0))
                         .orElseThrow());
 
         assertTrue(database.blocks.size() < 60, "blocks: " + database.blocks.size());
@@ -336,7 +336,7 @@ class DatabaseQuorumTest {
     void voterWithLongerLogSucceedsWhenLeaderAndCommitsAreLostTogether(int behind) {
         form(3);
         var head = database.rows.get(LogCodec.HEAD);
-        cluster.cutOneWay(1, behind);
+        cluster.network.cutOneWay(1, behind);
         assertTrue(write(1, "second"));
 
         lose(1);
@@ -372,14 +372,14 @@ class DatabaseQuorumTest {
         cluster.run(SOON);
         IntStream.range(0, 50).forEach(number -> assertTrue(write(1, "key" + number)));
         database.disconnect(2);
-        cluster.cut(2, 3);
+        cluster.network.cut(2, 3);
         lose(1);
         database.rows.putAll(rows);
         database.blocks.putAll(blocks);
         database.start(3);
         cluster.run(SOON);
 
-        cluster.heal();
+        cluster.network.heal();
         database.cutOff.clear();
         cluster.run(LONG);
 
@@ -479,13 +479,13 @@ class DatabaseQuorumTest {
     @Test
     void clusterReportsAnInstanceThatReachesOnlyTheDatabase() {
         form(1);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         database.start(2);
 
         cluster.run(Duration.ofSeconds(70));
         assertProblem(1, "has not joined");
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.run(LONG);
         assertEquals(List.of(), status(1).problems());
     }
@@ -526,7 +526,7 @@ class DatabaseQuorumTest {
     }
 
     private boolean write(int number, String key) {
-        return cluster.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
+        return cluster.client.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                 .isDone();
     }
 

@@ -45,7 +45,7 @@ class EpochTest {
         assertTrue(has(3, 50));
         assertEquals(2, cluster.host(3).snapshot().status().epoch());
         assertEquals(List.of("n3"), cluster.host(3).snapshot().status().voters());
-        assertInstanceOf(Done.class, cluster.editAndWait(3, new TableEdit.Add(node(51))));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(3, new TableEdit.Add(node(51))));
     }
 
     @Test
@@ -100,8 +100,8 @@ class EpochTest {
         cluster.boot(cluster.host(3));
         cluster.settle(Duration.ofSeconds(5), 3);
         add(3, 50);
-        cluster.cut(3, 1);
-        cluster.cut(3, 2);
+        cluster.network.cut(3, 1);
+        cluster.network.cut(3, 2);
         cluster.boot(cluster.host(1));
         cluster.boot(cluster.host(2));
         cluster.settle(Duration.ofSeconds(5), 1, 2);
@@ -109,10 +109,10 @@ class EpochTest {
         assertEquals(1, cluster.host(1).snapshot().status().epoch(), "n1 does not know of the new epoch yet");
         var command = new CommandId(new UUID(9, 9));
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.run(Duration.ofMillis(110));
-        long token = cluster.edit(1, command, new TableEdit.Add(node(61)), Duration.ofSeconds(5));
-        Outcome outcome = cluster.await(1, token);
+        long token = cluster.client.edit(1, command, new TableEdit.Add(node(61)), Duration.ofSeconds(5));
+        Outcome outcome = cluster.client.await(1, token);
         cluster.settle(Duration.ofSeconds(5), 1, 2, 3);
 
         for (int number = 1; number <= 3; number++) {
@@ -134,7 +134,7 @@ class EpochTest {
             int other = leader == 1 ? 2 : 1;
             cluster.kill(6 - leader - other);
             cluster.run(Duration.ofSeconds(1));
-            assertInstanceOf(Done.class, cluster.editAndWait(leader, new TableEdit.Add(node(70))));
+            assertInstanceOf(Done.class, cluster.client.editAndWait(leader, new TableEdit.Add(node(70))));
             cluster.kill(leader);
             cluster.kill(other);
 
@@ -153,14 +153,14 @@ class EpochTest {
         for (int number = 1; number <= 2; number++) {
             cluster.recover(number);
         }
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         for (int number = 1; number <= 2; number++) {
             cluster.boot(cluster.host(number));
             cluster.settle(Duration.ofSeconds(5), number);
             add(number, 80 + number);
         }
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.run(Duration.ofSeconds(5));
 
         for (int number = 1; number <= 2; number++) {
@@ -223,7 +223,7 @@ class EpochTest {
             int number = 100 + i;
             if (cluster.host(3).isUp()) {
                 pending.put(
-                        cluster.edit(
+                        cluster.client.edit(
                                 3,
                                 new CommandId(new UUID(seed, i)),
                                 new TableEdit.Add(node(number)),
@@ -244,13 +244,13 @@ class EpochTest {
                         cluster.boot(cluster.host(victim));
                     }
                 }
-                case 3 -> cluster.cut(victim, 1 + victim % 3);
-                case 4 -> cluster.heal();
+                case 3 -> cluster.network.cut(victim, 1 + victim % 3);
+                case 4 -> cluster.network.heal();
                 default -> {}
             }
             acknowledged.addAll(completed(pending));
         }
-        cluster.heal();
+        cluster.network.heal();
         for (int number = 1; number <= 3; number++) {
             if (!cluster.host(number).isUp()) {
                 cluster.boot(cluster.host(number));
@@ -300,7 +300,7 @@ class EpochTest {
     }
 
     private void add(int through, int number) {
-        assertInstanceOf(Done.class, cluster.editAndWait(through, new TableEdit.Add(node(number))));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(through, new TableEdit.Add(node(number))));
     }
 
     private boolean has(int viewer, int number) {

@@ -36,7 +36,7 @@ class ExcludedInstanceTest {
     private void startSeparated(Lifetime lifetime, Duration together) {
         cluster.join(LocalCluster.node(1, lifetime), false);
         cluster.run(SOON);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         database.start(2);
         cluster.run(together);
         assertTrue(status(1).quorum(), cluster::describe);
@@ -172,7 +172,7 @@ class ExcludedInstanceTest {
         cluster.run(SOON);
         database.start(2);
         cluster.run(SOON);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         cluster.run(Duration.ofSeconds(20));
 
         crash(1);

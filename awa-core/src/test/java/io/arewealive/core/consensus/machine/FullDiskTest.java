@@ -35,7 +35,7 @@ class FullDiskTest {
     void leaderWithFullDiskStepsDownUntilThereIsSpace() {
         start(3);
         cluster.fillDisk(1);
-        cluster.edit(1, new CommandId(new UUID(3, 1)), new TableEdit.Add(node(8)), Duration.ofSeconds(5));
+        cluster.client.edit(1, new CommandId(new UUID(3, 1)), new TableEdit.Add(node(8)), Duration.ofSeconds(5));
 
         Duration taken = cluster.runUntil(
                 Duration.ofSeconds(5),
@@ -45,7 +45,7 @@ class FullDiskTest {
                 taken.toMillis() < 1_500,
                 taken::toString); // allows for an election by timeout, in case the leadership transfer fails
         for (int i = 9; i < 12; i++) {
-            assertInstanceOf(Outcome.Done.class, cluster.editAndWait(2, new TableEdit.Add(node(i))));
+            assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(2, new TableEdit.Add(node(i))));
         }
 
         cluster.runUntil(
@@ -78,7 +78,7 @@ class FullDiskTest {
         start(1);
         var host = cluster.host(1);
         host.storeHangs = true;
-        cluster.editAndWait(1, new TableEdit.Add(node(8)));
+        cluster.client.editAndWait(1, new TableEdit.Add(node(8)));
         cluster.run(Duration.ofSeconds(55));
         assertTrue(problemOf("store", 1).isEmpty(), "a large write may take this long");
 
@@ -86,7 +86,7 @@ class FullDiskTest {
 
         Problem problem = problemOf("store", 1).orElseThrow();
         assertTrue(problem.message().contains("has not answered for 60 s"), problem::toString);
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(1, new TableEdit.Add(node(9))));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(node(9))));
 
         host.storeHangs = false;
         cluster.deliver(host, new Input.StoreWritten(new Input.Stored(0, 0, ChangeHash.EMPTY), 0, 0));
@@ -99,7 +99,7 @@ class FullDiskTest {
     void reportsHangingDiskAndElectsAnotherLeader(int nodes) {
         start(nodes);
         cluster.hangDisk(1);
-        cluster.edit(1, new CommandId(new UUID(3, 1)), new TableEdit.Add(node(8)), Duration.ofSeconds(5));
+        cluster.client.edit(1, new CommandId(new UUID(3, 1)), new TableEdit.Add(node(8)), Duration.ofSeconds(5));
         cluster.run(Duration.ofSeconds(8));
         assertTrue(problemOf("n1", 1).isEmpty(), "a busy disk may take this long");
         cluster.runUntil(
@@ -123,7 +123,7 @@ class FullDiskTest {
                 Duration.ofSeconds(10),
                 "no problem is left",
                 () -> problemOf("n1", 1).isEmpty() && status(1).quorum());
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(1, new TableEdit.Add(node(9))));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(node(9))));
     }
 
     @Test
@@ -139,7 +139,7 @@ class FullDiskTest {
         int full = Integer.parseInt(follower.substring(1));
 
         cluster.fillDisk(full);
-        cluster.editAndWait(1, new TableEdit.Add(node(9)));
+        cluster.client.editAndWait(1, new TableEdit.Add(node(9)));
         cluster.run(Duration.ofSeconds(50));
         assertTrue(status(1).voters().contains(follower));
         cluster.run(Duration.ofSeconds(20));
@@ -155,13 +155,13 @@ class FullDiskTest {
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(2), 1);
         cluster.fillDisk(1);
-        long token = cluster.edit(1, new CommandId(new UUID(3, 5)), new TableEdit.Add(node(8)), Duration.ofSeconds(2));
-        assertInstanceOf(Outcome.Unknown.class, cluster.await(1, token));
+        long token = cluster.client.edit(1, new CommandId(new UUID(3, 5)), new TableEdit.Add(node(8)), Duration.ofSeconds(2));
+        assertInstanceOf(Outcome.Unknown.class, cluster.client.await(1, token));
         assertEquals(1, status(1).nodes().size());
-        assertInstanceOf(Outcome.NoLeader.class, cluster.editAndWait(1, new TableEdit.Add(node(9))));
+        assertInstanceOf(Outcome.NoLeader.class, cluster.client.editAndWait(1, new TableEdit.Add(node(9))));
 
         cluster.repairDisk(1);
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(1, new TableEdit.Add(node(9))));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(node(9))));
 
         assertEquals(3, status(1).nodes().size(), "the edit with the unknown outcome was applied");
     }
@@ -171,11 +171,11 @@ class FullDiskTest {
         cluster.snapshots = NodeSetup.Snapshots.every(20);
         start(1);
         for (int i = 0; i < 3; i++) {
-            cluster.editAndWait(1, new TableEdit.Add(node(10 + i)));
+            cluster.client.editAndWait(1, new TableEdit.Add(node(10 + i)));
         }
         cluster.host(1).fullForSnapshots = true;
         for (int i = 0; i < 30; i++) {
-            cluster.editAndWait(1, new TableEdit.Add(node(40 + i)));
+            cluster.client.editAndWait(1, new TableEdit.Add(node(40 + i)));
         }
         cluster.runUntil(
                 Duration.ofSeconds(3),

@@ -49,13 +49,13 @@ class HundredNodesTest {
         LargeClusterTest.assertObserversAreCheap(cluster);
         LocalCluster local = cluster.local;
 
-        local.together(() -> {
-            local.cut(10, 11);
-            local.cutOneWay(15, 16);
+        local.network.together(() -> {
+            local.network.cut(10, 11);
+            local.network.cutOneWay(15, 16);
         });
         local.run(Duration.ofSeconds(2));
         assertEquals(List.of(), cluster.stateChanges(cluster.allExcept(List.of(10, 11, 15, 16)), cluster.all()));
-        local.heal();
+        local.network.heal();
 
         List<Integer> lost = new ArrayList<>(List.of(20));
         local.kill(20);
@@ -66,11 +66,11 @@ class HundredNodesTest {
         cluster.await(SECOND, cluster.allExcept(lost), lost, OFFLINE);
 
         lost.addAll(List.of(40, 41, 42));
-        local.together(() -> List.of(40, 41, 42).forEach(local::kill));
+        local.network.together(() -> List.of(40, 41, 42).forEach(local::kill));
         cluster.await(SECOND, cluster.allExcept(lost), lost, OFFLINE);
 
         lost.addAll(List.of(1, 50));
-        local.together(() -> List.of(1, 50).forEach(local::kill));
+        local.network.together(() -> List.of(1, 50).forEach(local::kill));
         cluster.await(SECOND, cluster.allExcept(lost), lost, OFFLINE);
 
         lost.remove((Integer) 25);

@@ -22,7 +22,7 @@ public final class IdleCostReport {
         Map<Integer, Double> rates = cluster.messagesPerSecond();
         List<Integer> nodes = cluster.all();
         print("messages a second of each", "messages", nodes.stream().map(rates::get));
-        print("connections of each", "connections", nodes.stream().map(cluster.local::connectionCount));
+        print("connections of each", "connections", nodes.stream().map(cluster.local.network::connectionCount));
         double millisPerMinute = stateMachineNanos(cluster) / 1e6 / cluster.size * 60 / PHASE.toSeconds();
         print("CPU time a minute of each state machine, mean", "ms", Stream.of(millisPerMinute));
     }

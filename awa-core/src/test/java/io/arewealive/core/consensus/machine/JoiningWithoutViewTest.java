@@ -25,7 +25,7 @@ class JoiningWithoutViewTest {
         LocalCluster local = cluster.local;
         int newcomer = size + 1;
         List<Integer> all = IntStream.rangeClosed(1, newcomer).boxed().toList();
-        local.postponesViews = true;
+        local.network.postponesViews = true;
 
         local.deliver(local.start(newcomer, false), new Input.MemberReached(LocalCluster.id(size)));
         local.run(Duration.ofMillis(400));
@@ -38,6 +38,6 @@ class JoiningWithoutViewTest {
         local.run(Duration.ofSeconds(15));
         assertEquals(List.of(), cluster.stateChanges(all, all));
         assertEquals(List.of(), local.host(newcomer).snapshot().status().problems());
-        assertTrue(local.connectionCount(newcomer) <= 8, local.connectionCount(newcomer) + " connections");
+        assertTrue(local.network.connectionCount(newcomer) <= 8, local.network.connectionCount(newcomer) + " connections");
     }
 }

@@ -65,7 +65,7 @@ class KeepAliveTest {
         long before = logIndex();
 
         for (int i = 0; i < 9; i++) {
-            cluster.writeAndWait(3, new KvWrite.Set("key", KvValue.of("value " + i), 0));
+            cluster.client.writeAndWait(3, new KvWrite.Set("key", KvValue.of("value " + i), 0));
             run(holder, Duration.ofSeconds(1));
         }
 
@@ -141,7 +141,7 @@ class KeepAliveTest {
     void leaseDoesNotExpireEarlyIfOneVoterMissedItsRenewal(int voter, int phaseMillis) {
         LeadershipHolder holder = start(3, 1);
         run(holder, Duration.ofMillis(phaseMillis));
-        cluster.cutOneWay(1, voter);
+        cluster.network.cutOneWay(1, voter);
         run(holder, Duration.ofMillis(400));
 
         loseRaftLeader(true);
@@ -154,13 +154,13 @@ class KeepAliveTest {
     void newLeaderDoesNotExtendOtherLeases() {
         LeadershipHolder holder = start(3, 2);
         long granted = cluster.nanos();
-        var grant = (Outcome.Done) cluster.writeAndWait(2, new KvWrite.Grant(Duration.ofSeconds(5)));
+        var grant = (Outcome.Done) cluster.client.writeAndWait(2, new KvWrite.Grant(Duration.ofSeconds(5)));
         run(holder, Duration.ofSeconds(3));
 
         loseRaftLeader(true);
         run(holder, Duration.ofNanos(granted - cluster.nanos()).plusMillis(5_200));
 
-        assertTrue(cluster.writeAndWait(2, new KvWrite.Renew(grant.lease())).isRefused(Refusal.LEASE_GONE));
+        assertTrue(cluster.client.writeAndWait(2, new KvWrite.Renew(grant.lease())).isRefused(Refusal.LEASE_GONE));
     }
 
     @ParameterizedTest
@@ -169,7 +169,7 @@ class KeepAliveTest {
     void revokedLeaseIsNotKeptAlive(int node) {
         LeadershipHolder holder = start(4, node);
 
-        assertTrue(cluster.writeAndWait(3, new KvWrite.Revoke(holder.lease())).isDone());
+        assertTrue(cluster.client.writeAndWait(3, new KvWrite.Revoke(holder.lease())).isDone());
         long revoked = cluster.nanos();
         run(holder, Duration.ofSeconds(1));
 
@@ -190,7 +190,7 @@ class KeepAliveTest {
 
     /** Returns a holder whose last renewal in the log is older than its lease. */
     private LeadershipHolder start(int nodes, int node) {
-        cluster.keepsOrder = true;
+        cluster.network.keepsOrder = true;
         for (int number = 1; number <= nodes; number++) {
             cluster.start(number, number == 1);
             cluster.settle(

@@ -50,9 +50,9 @@ class KeyValueTest {
     @Tag("R1")
     void everyNodeReadsWritesOfEveryOtherNode() {
         for (int writer = 1; writer <= 3; writer++) {
-            var done = assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(writer, set("k", "by " + writer)));
+            var done = assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(writer, set("k", "by " + writer)));
             for (int reader = 1; reader <= 3; reader++) {
-                var found = found(cluster.read(reader, "k", SHORT));
+                var found = found(cluster.client.read(reader, "k", SHORT));
                 assertEquals("by " + writer, found.value().orElseThrow().value().text());
                 assertEquals(done.number(), found.revision());
                 assertEquals(Consistency.LINEAR, found.consistency());
@@ -95,13 +95,13 @@ class KeyValueTest {
     }
 
     private Outcome assignSize(int node, String size) {
-        return cluster.await(
+        return cluster.client.await(
                 node,
-                cluster.request(
+                cluster.client.request(
                         node,
                         token -> new Input.Submit(
                                 token,
-                                cluster.newCommandId(node),
+                                cluster.client.newCommandId(node),
                                 "operator:test",
                                 new Command.Assign("awa.kv.max-bytes", size),
                                 SHORT.toNanos())));
@@ -111,18 +111,18 @@ class KeyValueTest {
     @Tag("R1")
     void localCopyIsReadableWithoutQuorumButLinearReadFails() {
         int leader = cluster.leader();
-        cluster.writeAndWait(leader, set("k", "v"));
+        cluster.client.writeAndWait(leader, set("k", "v"));
         cluster.run(Duration.ofSeconds(1)); // until the followers have applied it
         int isolated = 1 + leader % 3;
         for (int other = 1; other <= 3; other++) {
             if (other != isolated) {
-                cluster.cut(isolated, other);
+                cluster.network.cut(isolated, other);
             }
         }
         cluster.run(Duration.ofSeconds(5));
-        var none = assertInstanceOf(Reading.NoQuorum.class, cluster.read(isolated, "k", SHORT));
+        var none = assertInstanceOf(Reading.NoQuorum.class, cluster.client.read(isolated, "k", SHORT));
         assertTrue(none.message().contains("1 of 3 voters"), none::message);
-        assertInstanceOf(Outcome.NoQuorum.class, cluster.writeAndWait(isolated, set("k", "w")));
+        assertInstanceOf(Outcome.NoQuorum.class, cluster.client.writeAndWait(isolated, set("k", "w")));
         var keys = cluster.host(isolated).snapshot().keys();
         assertEquals("v", keys.view().find("k").orElseThrow().value().text());
         assertTrue(keys.freshness().currentAtNanos().isPresent());
@@ -132,14 +132,14 @@ class KeyValueTest {
     @Tag("R12")
     void appliesRetriedCommandOnce() {
         var id = new CommandId(new UUID(7, 7));
-        var first = assertInstanceOf(Outcome.Done.class, cluster.await(1, cluster.write(1, id, set("k", "v"), SHORT)));
-        cluster.writeAndWait(2, set("k", "later"));
-        var again = assertInstanceOf(Outcome.Done.class, cluster.await(3, cluster.write(3, id, set("k", "v"), SHORT)));
+        var first = assertInstanceOf(Outcome.Done.class, cluster.client.await(1, cluster.client.write(1, id, set("k", "v"), SHORT)));
+        cluster.client.writeAndWait(2, set("k", "later"));
+        var again = assertInstanceOf(Outcome.Done.class, cluster.client.await(3, cluster.client.write(3, id, set("k", "v"), SHORT)));
         assertEquals(first.number(), again.number());
         assertTrue(again.already() && !first.already());
         assertEquals(
                 "later",
-                found(cluster.read(1, "k", SHORT)).value().orElseThrow().value().text());
+                found(cluster.client.read(1, "k", SHORT)).value().orElseThrow().value().text());
     }
 
     @Test
@@ -147,16 +147,16 @@ class KeyValueTest {
     @Tag("R8")
     void limitsTotalSizeOfPendingWrites() {
         var large = KvValue.of(new byte[KvValue.MAX_BYTES]);
-        cluster.writeAndWait(1, new KvWrite.Set("k", KvValue.of("v"), 0));
+        cluster.client.writeAndWait(1, new KvWrite.Set("k", KvValue.of("v"), 0));
         int follower = 1 + cluster.leader() % 3;
         List<Long> tokens = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             var write = new KvWrite.Set("large/" + i % 4, large, 0);
-            tokens.add(cluster.write(follower, new CommandId(new UUID(9, i)), write, SHORT));
+            tokens.add(cluster.client.write(follower, new CommandId(new UUID(9, i)), write, SHORT));
         }
         int done = 0;
         for (long token : tokens) {
-            Outcome outcome = cluster.await(follower, token);
+            Outcome outcome = cluster.client.await(follower, token);
             done += outcome instanceof Outcome.Done ? 1 : 0;
             if (!(outcome instanceof Outcome.Done)) {
                 var busy = assertInstanceOf(Outcome.NoLeader.class, outcome);
@@ -164,19 +164,19 @@ class KeyValueTest {
             }
         }
         assertTrue(done >= 16 && done < 40, "done: " + done);
-        assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(follower, set("k", "w")));
+        assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(follower, set("k", "w")));
     }
 
     @Test
     @Tag("R11")
     void publishesLogPositionSoonAfterKeyWrites() {
         for (int i = 0; i < 5; i++) {
-            cluster.writeAndWait(1, set("k", "v" + i));
+            cluster.client.writeAndWait(1, set("k", "v" + i));
         }
         cluster.run(Duration.ofSeconds(1));
         long before = cluster.host(2).snapshot().log().status().applied();
         for (int i = 0; i < 5; i++) {
-            cluster.writeAndWait(1, set("k", "w" + i));
+            cluster.client.writeAndWait(1, set("k", "w" + i));
         }
         cluster.run(Duration.ofSeconds(1));
         long shown = cluster.host(2).snapshot().log().status().applied();
@@ -186,17 +186,17 @@ class KeyValueTest {
     @Test
     void leaseExpiresOnlyWithoutRenewal() {
         long lease = grant(1, Duration.ofSeconds(3));
-        cluster.writeAndWait(2, new KvWrite.Set("lock", KvValue.of("me"), lease));
+        cluster.client.writeAndWait(2, new KvWrite.Set("lock", KvValue.of("me"), lease));
         for (int i = 0; i < 5; i++) {
             cluster.run(Duration.ofMillis(2_500));
-            assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(3, new KvWrite.Renew(lease)));
+            assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(3, new KvWrite.Renew(lease)));
         }
-        assertTrue(found(cluster.read(1, "lock", SHORT)).value().isPresent());
+        assertTrue(found(cluster.client.read(1, "lock", SHORT)).value().isPresent());
         cluster.run(Duration.ofMillis(2_900));
-        assertTrue(found(cluster.read(1, "lock", SHORT)).value().isPresent());
+        assertTrue(found(cluster.client.read(1, "lock", SHORT)).value().isPresent());
         cluster.run(Duration.ofSeconds(1));
-        assertFalse(found(cluster.read(1, "lock", SHORT)).value().isPresent());
-        var refused = assertInstanceOf(Outcome.Refused.class, cluster.writeAndWait(1, new KvWrite.Renew(lease)));
+        assertFalse(found(cluster.client.read(1, "lock", SHORT)).value().isPresent());
+        var refused = assertInstanceOf(Outcome.Refused.class, cluster.client.writeAndWait(1, new KvWrite.Renew(lease)));
         assertEquals(Refusal.LEASE_GONE, refused.reason());
         assertTrue(grant(2, Duration.ofSeconds(3)) > lease);
     }
@@ -205,21 +205,21 @@ class KeyValueTest {
     @Test
     void leaderChangeDoesNotExtendLease() {
         long lease = grant(1, Duration.ofSeconds(4));
-        cluster.writeAndWait(1, new KvWrite.Set("lock", KvValue.of("me"), lease));
+        cluster.client.writeAndWait(1, new KvWrite.Set("lock", KvValue.of("me"), lease));
         cluster.run(Duration.ofMillis(2_500));
         int former = cluster.leader();
         cluster.kill(former);
         int other = 1 + former % 3;
         cluster.runUntil(Duration.ofSeconds(1), "another leader", () -> cluster.leader() != former);
-        assertTrue(found(cluster.read(other, "lock", SHORT)).value().isPresent());
+        assertTrue(found(cluster.client.read(other, "lock", SHORT)).value().isPresent());
         cluster.run(Duration.ofSeconds(2));
-        assertFalse(found(cluster.read(other, "lock", SHORT)).value().isPresent());
+        assertFalse(found(cluster.client.read(other, "lock", SHORT)).value().isPresent());
     }
 
     @Test
     void leaseRestartsAfterLossOfQuorum() {
         long lease = grant(1, Duration.ofSeconds(4));
-        cluster.writeAndWait(1, new KvWrite.Set("lock", KvValue.of("me"), lease));
+        cluster.client.writeAndWait(1, new KvWrite.Set("lock", KvValue.of("me"), lease));
         int former = cluster.leader();
         int other = 1 + former % 3;
         int third = 1 + other % 3;
@@ -233,13 +233,13 @@ class KeyValueTest {
                 () -> cluster.host(third).published.isPresent());
         assertNotEquals(former, cluster.leader());
         cluster.run(Duration.ofSeconds(3));
-        assertTrue(found(cluster.read(other, "lock", SHORT)).value().isPresent(), "its holder may have renewed it");
+        assertTrue(found(cluster.client.read(other, "lock", SHORT)).value().isPresent(), "its holder may have renewed it");
         cluster.run(Duration.ofSeconds(3));
-        assertFalse(found(cluster.read(other, "lock", SHORT)).value().isPresent());
+        assertFalse(found(cluster.client.read(other, "lock", SHORT)).value().isPresent());
     }
 
     private long grant(int node, Duration time) {
-        return assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(node, new KvWrite.Grant(time)))
+        return assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(node, new KvWrite.Grant(time)))
                 .lease();
     }
 

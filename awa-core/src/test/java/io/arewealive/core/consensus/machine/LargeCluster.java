@@ -42,12 +42,12 @@ final class LargeCluster {
                         .published
                         .filter(it -> it.status().voters().size() == 3)
                         .isPresent());
-        local.together(() -> allExcept(voters).forEach(number -> local.start(number, false)));
+        local.network.together(() -> allExcept(voters).forEach(number -> local.start(number, false)));
         await(Duration.ofSeconds(20), all(), all(), NodeState.ONLINE);
         local.run(Duration.ofSeconds(6));
         if (size > SizeLimits.STANDARD.view()) {
             local.run(Duration.ofSeconds(4));
-            local.releaseIdleConnections(Duration.ofSeconds(3));
+            local.network.releaseIdleConnections(Duration.ofSeconds(3));
         }
         local.hosts.values().forEach(host -> host.events.clear());
     }
@@ -73,7 +73,7 @@ final class LargeCluster {
     /** Separates these nodes from all others. */
     void partition(List<Integer> side) {
         List<Integer> others = allExcept(side);
-        local.together(() -> side.forEach(one -> others.forEach(other -> local.cut(one, other))));
+        local.network.together(() -> side.forEach(one -> others.forEach(other -> local.network.cut(one, other))));
     }
 
     /** Returns the status of a node as another one shows it. */

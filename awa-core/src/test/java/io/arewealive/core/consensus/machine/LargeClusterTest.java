@@ -57,7 +57,7 @@ class LargeClusterTest {
         assertTrue(sorted.get(sorted.size() / 2) <= 10, "only nodes that serve others send more: " + rates);
         for (int observer : observers) {
             double rate = rates.getOrDefault(observer, 0.0);
-            long connections = cluster.local.connectionCount(observer);
+            long connections = cluster.local.network.connectionCount(observer);
             assertTrue(rate <= 15, "n" + observer + " sends " + rate + " messages per second");
             assertTrue(connections <= 10, "n" + observer + " has " + connections + " connections");
         }
@@ -65,8 +65,8 @@ class LargeClusterTest {
         assertTrue(rates.values().stream().allMatch(rate -> rate <= voterLimit), rates::toString);
         for (int voter : cluster.voters()) {
             assertTrue(
-                    cluster.local.connectionCount(voter) <= 20,
-                    "n" + voter + ": " + cluster.local.connectionCount(voter));
+                    cluster.local.network.connectionCount(voter) <= 20,
+                    "n" + voter + ": " + cluster.local.network.connectionCount(voter));
         }
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
     }
@@ -146,7 +146,7 @@ class LargeClusterTest {
                         .filter(event -> !event.contains("is online"))
                         .toList());
         assertTrue(
-                cluster.local.connectionCount(newcomer) <= 7, cluster.local.connectionCount(newcomer) + " connections");
+                cluster.local.network.connectionCount(newcomer) <= 7, cluster.local.network.connectionCount(newcomer) + " connections");
     }
 
     @ParameterizedTest
@@ -246,18 +246,18 @@ class LargeClusterTest {
     void statusRequestShowsTheFullDiskOfDistantNodeWithoutContactingIt() {
         var cluster = new LargeCluster(26, 2);
         cluster.local.fillDisk(22);
-        cluster.local.writeAndWait(1, new KvWrite.Unset("key"));
+        cluster.local.client.writeAndWait(1, new KvWrite.Unset("key"));
         cluster.local.run(SECOND);
-        long connections = cluster.local.connectionCount(22);
+        long connections = cluster.local.network.connectionCount(22);
 
-        long token = cluster.local.request(12, t -> new Input.QueryStatus(t, SECOND.toNanos()));
+        long token = cluster.local.client.request(12, t -> new Input.QueryStatus(t, SECOND.toNanos()));
         cluster.local.run(AT_ONCE);
 
         var status = (ClusterStatus)
                 Objects.requireNonNull(cluster.local.host(12).answers.get(token));
         assertEquals(
                 List.of("n22"), status.problems().stream().map(Problem::subject).toList());
-        assertEquals(connections, cluster.local.connectionCount(22));
+        assertEquals(connections, cluster.local.network.connectionCount(22));
     }
 
     @ParameterizedTest
@@ -348,9 +348,9 @@ class LargeClusterTest {
         var cluster = new LargeCluster(20, from * 100L + to);
 
         if (bothWays) {
-            cluster.local.cut(from, to);
+            cluster.local.network.cut(from, to);
         } else {
-            cluster.local.cutOneWay(from, to);
+            cluster.local.network.cutOneWay(from, to);
         }
         cluster.local.run(Duration.ofSeconds(15));
 
@@ -358,7 +358,7 @@ class LargeClusterTest {
         assertTrue(
                 cluster.stateChanges(List.of(from, to), cluster.all()).size() <= 4,
                 cluster.stateChanges(List.of(from, to), cluster.all()) + "");
-        cluster.local.heal();
+        cluster.local.network.heal();
         cluster.await(SECOND, cluster.all(), cluster.all(), ONLINE);
     }
 
@@ -366,7 +366,7 @@ class LargeClusterTest {
     @ValueSource(ints = {20, 24})
     void nodeThatTheLeaderCannotReachReturnsWhenItsNeighboursHearIt(int size) {
         var cluster = new LargeCluster(size, 3);
-        cluster.local.cut(1, 10);
+        cluster.local.network.cut(1, 10);
         cluster.local.kill(10);
         cluster.await(SECOND, cluster.allExcept(List.of(10)), List.of(10), OFFLINE);
 
@@ -379,7 +379,7 @@ class LargeClusterTest {
     void decisionStaysWhileObserversDisagree() {
         var cluster = new LargeCluster(20, 4);
 
-        cluster.local.together(() -> List.of(1, 14).forEach(voter -> cluster.local.cut(voter, 7)));
+        cluster.local.network.together(() -> List.of(1, 14).forEach(voter -> cluster.local.network.cut(voter, 7)));
         cluster.local.run(Duration.ofSeconds(30));
 
         assertEquals(
@@ -393,7 +393,7 @@ class LargeClusterTest {
     @ValueSource(ints = {20, 24})
     void observerThatReachesNoVoterFollowsTheLogThroughItsNeighbours(int size) {
         var cluster = new LargeCluster(size, 5);
-        cluster.local.together(() -> cluster.voters().forEach(voter -> cluster.local.cut(voter, 10)));
+        cluster.local.network.together(() -> cluster.voters().forEach(voter -> cluster.local.network.cut(voter, 10)));
         cluster.local.run(Duration.ofSeconds(10));
 
         cluster.local.kill(18);
@@ -407,13 +407,13 @@ class LargeClusterTest {
         var cluster = new LargeCluster(size, 6);
         List<Integer> others = cluster.allExcept(List.of(10));
 
-        cluster.local.together(
-                () -> others.forEach(other -> cluster.local.cutOneWay(sends ? other : 10, sends ? 10 : other)));
+        cluster.local.network.together(
+                () -> others.forEach(other -> cluster.local.network.cutOneWay(sends ? other : 10, sends ? 10 : other)));
         cluster.local.run(Duration.ofSeconds(10));
 
         cluster.assertShown(others, List.of(10), sends ? ONLINE : OFFLINE);
         assertEquals(List.of(), cluster.stateChanges(others, others));
-        cluster.local.heal();
+        cluster.local.network.heal();
         cluster.await(Duration.ofSeconds(4), cluster.all(), cluster.all(), ONLINE);
     }
 
@@ -443,7 +443,7 @@ class LargeClusterTest {
         List<Integer> victims = List.of(cluster.local.leader(), observer);
         List<Integer> others = cluster.allExcept(victims);
 
-        cluster.local.together(() -> victims.forEach(cluster.local::kill));
+        cluster.local.network.together(() -> victims.forEach(cluster.local::kill));
 
         cluster.await(Duration.ofMillis(300), others, victims, OFFLINE);
         cluster.local.run(Duration.ofSeconds(3));
@@ -478,7 +478,7 @@ class LargeClusterTest {
         cluster.local.run(limit);
         cluster.assertShown(side, others, OFFLINE);
         cluster.assertShown(others, side, OFFLINE);
-        cluster.local.heal();
+        cluster.local.network.heal();
         cluster.await(Duration.ofSeconds(2), cluster.all(), cluster.all(), ONLINE);
         cluster.local.run(Duration.ofSeconds(3));
 
@@ -491,7 +491,7 @@ class LargeClusterTest {
     void withoutQuorumNeighboursPassOnFailuresAndReturns(int size) {
         var cluster = new LargeCluster(size, 10);
         List<Integer> voters = cluster.voters();
-        cluster.local.together(() -> voters.forEach(cluster.local::kill));
+        cluster.local.network.together(() -> voters.forEach(cluster.local::kill));
         List<Integer> running = cluster.allExcept(voters);
         cluster.local.run(Duration.ofSeconds(3));
         cluster.assertShown(running, voters, OFFLINE);
@@ -514,10 +514,10 @@ class LargeClusterTest {
     void withoutQuorumNodeContradictsBadLink() {
         var cluster = new LargeCluster(20, 11);
         List<Integer> voters = cluster.voters();
-        cluster.local.together(() -> voters.forEach(cluster.local::kill));
+        cluster.local.network.together(() -> voters.forEach(cluster.local::kill));
         cluster.local.run(Duration.ofSeconds(4));
 
-        cluster.local.cut(10, 11);
+        cluster.local.network.cut(10, 11);
         cluster.local.run(Duration.ofSeconds(2));
         cluster.local.host(18).events.clear();
         cluster.local.run(Duration.ofSeconds(15));
@@ -545,8 +545,8 @@ class LargeClusterTest {
         List<Integer> missing = List.of(4, 10, 11, 12);
         List<Integer> running = cluster.allExcept(missing);
 
-        cluster.local.together(() -> cluster.all().forEach(cluster.local::kill));
-        cluster.local.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
+        cluster.local.network.together(() -> cluster.all().forEach(cluster.local::kill));
+        cluster.local.network.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
 
         cluster.await(Duration.ofSeconds(size > SizeLimits.STANDARD.view() ? 7 : 5), running, missing, OFFLINE);
         cluster.assertShown(running, running, ONLINE);
@@ -558,7 +558,7 @@ class LargeClusterTest {
         List<Integer> others = cluster.allExcept(List.of(4));
 
         cluster.local.stop(4);
-        cluster.local.editAndWait(1, new TableEdit.Delete(LocalCluster.id(4), false));
+        cluster.local.client.editAndWait(1, new TableEdit.Delete(LocalCluster.id(4), false));
         cluster.local.run(Duration.ofSeconds(3));
 
         others.forEach(subject ->

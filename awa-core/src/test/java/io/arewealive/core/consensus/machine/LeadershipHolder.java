@@ -113,7 +113,7 @@ final class LeadershipHolder {
     private void send(KvWrite write) {
         var id = new CommandId(new UUID(cluster.nanos(), node));
         String author = KvKeys.ownAuthor("n" + node);
-        long token = cluster.request(
+        long token = cluster.client.request(
                 node, each -> new Input.Submit(each, id, author, new Command.Write(write), LEASE.toNanos() * 9 / 10));
         sentNanos.put(token, cluster.nanos());
     }

@@ -190,7 +190,7 @@ class LeaseChoiceTest {
         cluster.run(Duration.ofSeconds(10));
 
         database.disconnect(1);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         Duration fenced = cluster.runUntil(
                 LIMIT,
                 "self-fencing",

@@ -44,10 +44,10 @@ class LockExpiryTest {
     void lockThatIsReleasedAtOnceStoresNoEnd() {
         var write = new KvWrite.All(
                 List.of(new KvWrite.Grant(TIME), new KvWrite.Set(KEY, KvValue.of("n2"), KvWrite.NEW_LEASE)));
-        var locked = cluster.writeAndWait(1, write).orElseThrow();
+        var locked = cluster.client.writeAndWait(1, write).orElseThrow();
 
         var released =
-                cluster.writeAndWait(1, new KvWrite.Revoke(locked.lease())).orElseThrow();
+                cluster.client.writeAndWait(1, new KvWrite.Revoke(locked.lease())).orElseThrow();
 
         assertEquals(locked.number() + 1, released.number());
     }
@@ -67,7 +67,7 @@ class LockExpiryTest {
     void restartsDoNotProlongLockInLogOrSnapshot(int laterWrites) {
         lock(TIME);
         for (int i = 0; i < laterWrites; i++) {
-            cluster.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
+            cluster.client.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
         }
 
         for (int restart = 0; restart < 9; restart++) {
@@ -93,7 +93,7 @@ class LockExpiryTest {
         long lease = lock(TIME);
         cluster.run(Duration.ofSeconds(20));
         requestedNanos = cluster.nanos();
-        cluster.writeAndWait(2, new KvWrite.Renew(lease)).orElseThrow();
+        cluster.client.writeAndWait(2, new KvWrite.Renew(lease)).orElseThrow();
         restartAll();
 
         assertEndsBetween(TIME, TIME.plusSeconds(1));
@@ -150,7 +150,7 @@ class LockExpiryTest {
         requestedNanos = cluster.nanos();
         var write = new KvWrite.All(
                 List.of(new KvWrite.Grant(time), new KvWrite.Set(KEY, KvValue.of("n2"), KvWrite.NEW_LEASE)));
-        long lease = cluster.writeAndWait(2, write).orElseThrow().lease();
+        long lease = cluster.client.writeAndWait(2, write).orElseThrow().lease();
         cluster.run(Duration.ofMillis(100));
         return lease;
     }

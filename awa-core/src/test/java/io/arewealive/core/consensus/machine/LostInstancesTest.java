@@ -149,7 +149,7 @@ class LostInstancesTest {
     void dismissalCoversOnlyEarlierLosses() {
         play("+1 +2 +3 !3 20s");
 
-        cluster.writeAndWait(2, LossDismissal.upTo(cluster.host(2).snapshot().lastClusterEvent()))
+        cluster.client.writeAndWait(2, LossDismissal.upTo(cluster.host(2).snapshot().lastClusterEvent()))
                 .orElseThrow();
         play("!2 20s");
 
@@ -224,12 +224,12 @@ class LostInstancesTest {
     }
 
     private void submit(Command command) {
-        cluster.await(
+        cluster.client.await(
                         1,
-                        cluster.request(
+                        cluster.client.request(
                                 1,
                                 token -> new Input.Submit(
-                                        token, cluster.newCommandId(1), "operator", command, SOON.toNanos())))
+                                        token, cluster.client.newCommandId(1), "operator", command, SOON.toNanos())))
                 .orElseThrow();
     }
 

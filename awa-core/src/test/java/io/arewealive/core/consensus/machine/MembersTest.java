@@ -89,11 +89,11 @@ class MembersTest {
         startNodes(4);
         awaitVoters(1, "n1", "n2", "n3");
 
-        cluster.edit(2, command(7), new TableEdit.SetVoter(id(1), false), TIMEOUT);
+        cluster.client.edit(2, command(7), new TableEdit.SetVoter(id(1), false), TIMEOUT);
         cluster.run(Duration.ofMillis(millis));
         cluster.kill(1);
 
-        assertInstanceOf(Done.class, cluster.editAndWait(3, new TableEdit.Add(node(9))));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(3, new TableEdit.Add(node(9))));
         Set<String> voters = voters(3);
         assertTrue(
                 voters.equals(Set.of("n1", "n2", "n3")) || voters.equals(Set.of("n2", "n3", "n4")), voters::toString);
@@ -151,12 +151,12 @@ class MembersTest {
     void logStatusShowsCommitIndexAndLagOfEachNode() {
         startNodes(3);
         awaitVoters(1, "n1", "n2", "n3");
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
         write(1, 10);
         assertAllWritten(10);
 
-        long token = cluster.request(
+        long token = cluster.client.request(
                 2, t -> new Input.Submit(t, command(9), "operator", new Command.Noop(), TIMEOUT.toNanos()));
         cluster.runUntil(TIMEOUT, "an answer", () -> cluster.host(2).answers.containsKey(token));
         var noop = (Outcome.Done) cluster.host(2).answers.get(token);
@@ -174,14 +174,14 @@ class MembersTest {
         cluster.snapshots = new NodeSetup.Snapshots(1_000_000, 100_000);
         startNodes(1);
         for (int i = 0; i < 3; i++) {
-            cluster.writeAndWait(1, new KvWrite.Set(KvKeys.requireKey("k" + i), KvValue.of(new byte[40_000]), 0));
+            cluster.client.writeAndWait(1, new KvWrite.Set(KvKeys.requireKey("k" + i), KvValue.of(new byte[40_000]), 0));
         }
         cluster.run(Duration.ofSeconds(1));
         long index = cluster.host(1).log.orElseThrow().snapshot().orElseThrow().index();
         assertTrue(index > 1);
 
-        cluster.writeAndWait(1, new KvWrite.Set("small", KvValue.of(new byte[1]), 0));
-        long token = cluster.request(1, io.arewealive.core.consensus.step.Input.TakeSnapshot::new);
+        cluster.client.writeAndWait(1, new KvWrite.Set("small", KvValue.of(new byte[1]), 0));
+        long token = cluster.client.request(1, io.arewealive.core.consensus.step.Input.TakeSnapshot::new);
         cluster.runUntil(TIMEOUT, "an answer", () -> cluster.host(1).answers.containsKey(token));
 
         var taken = (io.arewealive.log.SnapshotOutcome) cluster.host(1).answers.get(token);
@@ -205,7 +205,7 @@ class MembersTest {
     private void write(int number, int count) {
         for (int i = 0; i < count; i++) {
             var write = new KvWrite.Set("w" + writes.size(), KvValue.of(new byte[16]), 0);
-            writes.add(cluster.write(number, command(1_000 + writes.size()), write, TIMEOUT));
+            writes.add(cluster.client.write(number, command(1_000 + writes.size()), write, TIMEOUT));
             writers.add(number);
             cluster.run(Duration.ofMillis(15));
         }
@@ -216,12 +216,12 @@ class MembersTest {
     private void assertAllWritten(int count) {
         assertEquals(count, writes.size());
         for (int i = 0; i < count; i++) {
-            assertInstanceOf(Outcome.Done.class, cluster.await(writers.get(i), writes.get(i)), "write " + i);
+            assertInstanceOf(Outcome.Done.class, cluster.client.await(writers.get(i), writes.get(i)), "write " + i);
         }
     }
 
     private Outcome setVoter(int node, int number, boolean votes) {
-        return cluster.editAndWait(node, new TableEdit.SetVoter(id(number), votes));
+        return cluster.client.editAndWait(node, new TableEdit.SetVoter(id(number), votes));
     }
 
     private static CommandId command(long number) {

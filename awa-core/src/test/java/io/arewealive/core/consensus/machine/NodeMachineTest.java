@@ -103,7 +103,7 @@ class NodeMachineTest {
     void editOnAnyNodeIsVisibleOnAllNodes() {
         startThree();
 
-        var outcome = cluster.editAndWait(3, new TableEdit.Add(node(9)));
+        var outcome = cluster.client.editAndWait(3, new TableEdit.Add(node(9)));
 
         var applied = assertInstanceOf(Outcome.Done.class, outcome);
         cluster.settle(Duration.ofSeconds(2), 1, 2, 3);
@@ -126,12 +126,12 @@ class NodeMachineTest {
         List<Long> tokens = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             int from = 1 + i % 3;
-            tokens.add(cluster.edit(
+            tokens.add(cluster.client.edit(
                     from, new CommandId(new UUID(5, i)), new TableEdit.Add(node(100 + i)), Duration.ofSeconds(10)));
         }
 
         for (int i = 0; i < 300; i++) {
-            assertInstanceOf(Outcome.Done.class, cluster.await(1 + i % 3, tokens.get(i)));
+            assertInstanceOf(Outcome.Done.class, cluster.client.await(1 + i % 3, tokens.get(i)));
         }
 
         cluster.settle(Duration.ofSeconds(3), 1, 2, 3);
@@ -142,7 +142,7 @@ class NodeMachineTest {
     void databaseIsWrittenOnlyOnceRestartedNodeIsCurrent() {
         startThree();
         for (int i = 0; i < 30; i++) {
-            cluster.editAndWait(1, new TableEdit.Add(node(100 + i)));
+            cluster.client.editAndWait(1, new TableEdit.Add(node(100 + i)));
         }
         cluster.kill(3);
         long missed = cluster.host(1).snapshot().table().version();
@@ -163,7 +163,7 @@ class NodeMachineTest {
     void restartedVoterIsInSyncSoonAfterItKnowsItsLeader() {
         startThree();
         for (int i = 0; i < 30; i++) {
-            cluster.editAndWait(1, new TableEdit.Add(node(100 + i)));
+            cluster.client.editAndWait(1, new TableEdit.Add(node(100 + i)));
         }
         cluster.kill(3);
         cluster.run(Duration.ofSeconds(1));
@@ -209,9 +209,9 @@ class NodeMachineTest {
         var command = new CommandId(new UUID(7, 7));
         var edit = new TableEdit.Add(node(9));
 
-        var first = cluster.await(2, cluster.edit(2, command, edit, Duration.ofSeconds(5)));
+        var first = cluster.client.await(2, cluster.client.edit(2, command, edit, Duration.ofSeconds(5)));
         cluster.settle(Duration.ofSeconds(2), 1, 2, 3);
-        var again = cluster.await(3, cluster.edit(3, command, edit, Duration.ofSeconds(5)));
+        var again = cluster.client.await(3, cluster.client.edit(3, command, edit, Duration.ofSeconds(5)));
 
         long version = assertInstanceOf(Outcome.Done.class, first).number();
         assertEquals(new Outcome.Done(command, version, true, 2), again);
@@ -224,13 +224,13 @@ class NodeMachineTest {
         isolate(3);
         cluster.run(Duration.ofSeconds(3));
 
-        var refused = cluster.editAndWait(3, new TableEdit.Add(node(8)));
-        var accepted = cluster.editAndWait(leaderAmong(1, 2), new TableEdit.Add(node(9)));
+        var refused = cluster.client.editAndWait(3, new TableEdit.Add(node(8)));
+        var accepted = cluster.client.editAndWait(leaderAmong(1, 2), new TableEdit.Add(node(9)));
 
         assertInstanceOf(Outcome.NoQuorum.class, refused);
         assertInstanceOf(Outcome.Done.class, accepted);
         assertFalse(cluster.host(3).snapshot().status().quorum());
-        cluster.heal();
+        cluster.network.heal();
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         assertEquals(4, cluster.host(3).snapshot().table().nodes().size());
         assertTrue(cluster.host(3).snapshot().table().find("n9").isPresent());
@@ -242,7 +242,7 @@ class NodeMachineTest {
         startThree();
         var remaining = cluster.host(2);
         NodeId id = cluster.host(leaving).id;
-        long token = cluster.request(
+        long token = cluster.client.request(
                 leaving, t -> new Input.Leave(t, Duration.ofSeconds(1).toNanos()));
         cluster.runUntil(
                 Duration.ofSeconds(4),
@@ -273,7 +273,7 @@ class NodeMachineTest {
         IntStream.rangeClosed(1, voters).forEach(cluster::kill);
         cluster.run(Duration.ofSeconds(3));
 
-        assertInstanceOf(Outcome.NoQuorum.class, cluster.editAndWait(observer, new TableEdit.Add(node(8))));
+        assertInstanceOf(Outcome.NoQuorum.class, cluster.client.editAndWait(observer, new TableEdit.Add(node(8))));
     }
 
     @Test
@@ -293,7 +293,7 @@ class NodeMachineTest {
         });
 
         assertTrue(took.compareTo(detectionTime.plus(LocalCluster.LIVENESS.beat())) <= 0, took::toString);
-        cluster.heal();
+        cluster.network.heal();
         cluster.runUntil(
                 Duration.ofSeconds(10),
                 "a quorum again",
@@ -325,11 +325,11 @@ class NodeMachineTest {
         var command = new CommandId(new UUID(7, 8));
 
         var unknown =
-                cluster.await(leader, cluster.edit(leader, command, new TableEdit.Add(node(8)), Duration.ofSeconds(2)));
-        cluster.heal();
+                cluster.client.await(leader, cluster.client.edit(leader, command, new TableEdit.Add(node(8)), Duration.ofSeconds(2)));
+        cluster.network.heal();
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         boolean wasInTable = cluster.host(other).snapshot().table().find("n8").isPresent();
-        long token = cluster.request(other, t -> new Input.QueryOutcome(t, command));
+        long token = cluster.client.request(other, t -> new Input.QueryOutcome(t, command));
         cluster.run(Duration.ofMillis(10));
 
         assertInstanceOf(Outcome.Unknown.class, unknown);
@@ -351,11 +351,11 @@ class NodeMachineTest {
         cluster.run(Duration.ofSeconds(2));
         for (int i = 0; i < 100; i++) {
             assertInstanceOf(
-                    Outcome.Done.class, cluster.editAndWait(leaderAmong(1, 2), new TableEdit.Add(node(100 + i))));
+                    Outcome.Done.class, cluster.client.editAndWait(leaderAmong(1, 2), new TableEdit.Add(node(100 + i))));
         }
         int before = cluster.host(3).events.size();
 
-        cluster.heal();
+        cluster.network.heal();
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
 
         List<Long> versions = cluster
@@ -396,7 +396,7 @@ class NodeMachineTest {
     @Tag("A6")
     void soleRestartedNodeServesItsDiskAndSyncsLater() {
         startThree();
-        cluster.editAndWait(1, new TableEdit.Add(node(9)));
+        cluster.client.editAndWait(1, new TableEdit.Add(node(9)));
         cluster.settle(Duration.ofSeconds(2), 1, 2, 3);
         cluster.kill(1);
         cluster.kill(2);
@@ -442,7 +442,7 @@ class NodeMachineTest {
     void updateChangesOneRowOnAllNodes() {
         startThree();
 
-        cluster.editAndWait(2, new TableEdit.Update(id(3), NodeEdit.none().withName("renamed")));
+        cluster.client.editAndWait(2, new TableEdit.Update(id(3), NodeEdit.none().withName("renamed")));
 
         cluster.settle(Duration.ofSeconds(2), 1, 2, 3);
         for (int number = 1; number <= 3; number++) {
@@ -458,7 +458,7 @@ class NodeMachineTest {
     void polledStatusShowsVersionAndLagOfEachNode() {
         startThree();
 
-        long token = cluster.request(1, t -> new Input.QueryStatus(t, 1_000_000_000L));
+        long token = cluster.client.request(1, t -> new Input.QueryStatus(t, 1_000_000_000L));
         cluster.run(Duration.ofMillis(100));
 
         var status = (ClusterStatus) cluster.host(1).answers.get(token);
@@ -480,7 +480,7 @@ class NodeMachineTest {
         int leaving = leaderAmong(1, 2, 3);
         int other = leaving == 1 ? 2 : 1;
 
-        long token = cluster.request(leaving, t -> new Input.Leave(t, 3_000_000_000L));
+        long token = cluster.client.request(leaving, t -> new Input.Leave(t, 3_000_000_000L));
         cluster.runUntil(
                 Duration.ofSeconds(4),
                 "the node has left",
@@ -489,7 +489,7 @@ class NodeMachineTest {
 
         assertEquals(1, cluster.host(other).snapshot().status().voters().size());
         cluster.runUntil(Duration.ofSeconds(2), "left", () -> state(other, leaving) == NodeState.LEFT);
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(other, new TableEdit.Add(node(9))));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(other, new TableEdit.Add(node(9))));
     }
 
     @Test
@@ -504,7 +504,7 @@ class NodeMachineTest {
                 () -> cluster.host(other).snapshot().status().voters().size() == 3);
         int before = cluster.host(other).events.size();
 
-        long token = cluster.request(leaving, t -> new Input.Leave(t, 3_000_000_000L));
+        long token = cluster.client.request(leaving, t -> new Input.Leave(t, 3_000_000_000L));
         Duration took = cluster.runUntil(
                 Duration.ofSeconds(4),
                 "the node has left",
@@ -552,11 +552,11 @@ class NodeMachineTest {
     @Tag("A9")
     void nodesNeverDifferAtTheSameVersionDespiteMessageLoss() {
         startThree();
-        cluster.lossPercent = 30;
+        cluster.network.lossPercent = 30;
         Map<Long, ChangeHash> agreed = new HashMap<>();
         List<Long> tokens = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
-            tokens.add(cluster.edit(
+            tokens.add(cluster.client.edit(
                     1 + i % 3,
                     new CommandId(new UUID(5, i)),
                     new TableEdit.Add(node(100 + i)),
@@ -570,10 +570,10 @@ class NodeMachineTest {
                 }
             }
         }
-        cluster.lossPercent = 0;
+        cluster.network.lossPercent = 0;
         cluster.settle(Duration.ofSeconds(60), 1, 2, 3);
         for (int i = 0; i < 60; i++) {
-            assertInstanceOf(Outcome.Done.class, cluster.await(1 + i % 3, tokens.get(i)));
+            assertInstanceOf(Outcome.Done.class, cluster.client.await(1 + i % 3, tokens.get(i)));
         }
 
         cluster.settle(Duration.ofSeconds(60), 1, 2, 3);
@@ -588,7 +588,7 @@ class NodeMachineTest {
         startThree();
         cluster.kill(3);
         for (int i = 0; i < 300; i++) {
-            cluster.editAndWait(1, new TableEdit.Add(node(100 + i)));
+            cluster.client.editAndWait(1, new TableEdit.Add(node(100 + i)));
         }
 
         cluster.boot(cluster.host(3));
@@ -603,12 +603,12 @@ class NodeMachineTest {
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(2), 1);
         for (int i = 0; i < 200; i++) {
-            cluster.editAndWait(1, new TableEdit.Add(node(100 + i)));
+            cluster.client.editAndWait(1, new TableEdit.Add(node(100 + i)));
         }
 
         cluster.start(2, false);
         cluster.settle(Duration.ofSeconds(10), 1, 2);
-        cluster.editAndWait(1, new TableEdit.Add(node(500)));
+        cluster.client.editAndWait(1, new TableEdit.Add(node(500)));
         cluster.settle(Duration.ofSeconds(10), 1, 2);
 
         List<Event> received = cluster.host(2).events.stream()
@@ -637,7 +637,7 @@ class NodeMachineTest {
     private void isolate(int number) {
         for (int other = 1; other <= 3; other++) {
             if (other != number) {
-                cluster.cut(number, other);
+                cluster.network.cut(number, other);
             }
         }
     }

@@ -50,7 +50,7 @@ class OverloadBackoffTest {
         cluster.local.hosts.values().forEach(host -> host.events.clear());
         cluster.local.host(9).frozen = true;
 
-        cluster.local.request(8, token -> new Input.QueryStatus(token, SECOND.toNanos() * timeoutSeconds));
+        cluster.local.client.request(8, token -> new Input.QueryStatus(token, SECOND.toNanos() * timeoutSeconds));
         cluster.local.run(SECOND.multipliedBy(4));
 
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), List.of(9)));

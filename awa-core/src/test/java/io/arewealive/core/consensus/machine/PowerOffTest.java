@@ -73,7 +73,7 @@ class PowerOffTest {
             int other = 1 + stopped % 3;
             cluster.stop(stopped);
             long begin = cluster.nanos();
-            assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(other, set(round)));
+            assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(other, set(round)));
             Duration took = Duration.ofNanos(cluster.nanos() - begin);
             assertTrue(took.toMillis() < 100, () -> "a write took " + took);
             assertEquals(List.of(1, 2, 3), voters(other));
@@ -94,7 +94,7 @@ class PowerOffTest {
             }
             cluster.runUntil(TIMEOUT, "three voters", () -> voters(1).size() == 3);
             cluster.run(Duration.ofSeconds(1));
-            assertInstanceOf(Outcome.Done.class, cluster.editAndWait(1, new TableEdit.Add(LocalCluster.node(50))));
+            assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(LocalCluster.node(50))));
             IntStream.rangeClosed(1, 3).forEach(cluster::kill);
 
             cluster.hosts.values().forEach(cluster::boot);
@@ -130,7 +130,7 @@ class PowerOffTest {
         int written = 0;
         for (int i = 0; i < size; i++) {
             int last = order.get(size - 1);
-            Outcome outcome = cluster.writeAndWait(last, set(written));
+            Outcome outcome = cluster.client.writeAndWait(last, set(written));
             boolean hasQuorum = size - i > voterCount / 2;
             assertEquals(hasQuorum, outcome instanceof Outcome.Done, () -> order + ": " + outcome + cluster.describe());
             written += hasQuorum ? 1 : 0;
@@ -179,11 +179,11 @@ class PowerOffTest {
         for (int number : started) {
             for (int i = 0; i < written; i++) {
                 String key = "k" + i;
-                var found = assertInstanceOf(Reading.Found.class, cluster.read(number, key, TIMEOUT), () -> how + key);
+                var found = assertInstanceOf(Reading.Found.class, cluster.client.read(number, key, TIMEOUT), () -> how + key);
                 assertNotEquals(Optional.empty(), found.value(), () -> how + "lost " + key);
             }
         }
-        assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(started.get(0), set(99)), () -> how);
+        assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(started.get(0), set(99)), () -> how);
         IntStream.rangeClosed(1, order.size())
                 .filter(number -> !cluster.host(number).isUp())
                 .forEach(number -> cluster.boot(cluster.host(number)));

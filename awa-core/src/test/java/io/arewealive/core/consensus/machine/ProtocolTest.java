@@ -68,9 +68,9 @@ class ProtocolTest {
         LocalCluster cluster = startThree(3);
 
         for (int node = 1; node <= 3; node++) {
-            Outcome outcome = cluster.await(
+            Outcome outcome = cluster.client.await(
                     node,
-                    cluster.request(
+                    cluster.client.request(
                             node,
                             token -> new Input.Submit(
                                     token,
@@ -94,7 +94,7 @@ class ProtocolTest {
             for (int round = 0; round < 20; round++) {
                 cluster.run(Duration.ofMillis(5));
                 for (int writer = 1; writer <= number; writer++) {
-                    cluster.write(writer, cluster.newCommandId(writer), NEWER_WRITE, Duration.ofSeconds(5));
+                    cluster.client.write(writer, cluster.client.newCommandId(writer), NEWER_WRITE, Duration.ofSeconds(5));
                 }
             }
         }
@@ -122,7 +122,7 @@ class ProtocolTest {
         cluster.run(Duration.ofSeconds(30));
 
         for (int number = 1; number <= 3; number++) {
-            assertEquals("done", cluster.writeAndWait(number, NEWER_WRITE).explain());
+            assertEquals("done", cluster.client.writeAndWait(number, NEWER_WRITE).explain());
         }
     }
 

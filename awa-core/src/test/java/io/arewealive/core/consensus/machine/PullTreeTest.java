@@ -54,7 +54,7 @@ class PullTreeTest {
         local.hosts.values().forEach(host -> host.writeCount = 0);
 
         for (int i = 0; i < 40; i++) {
-            assertTrue(local.writeAndWait(1, new KvWrite.Renew(lease)).isDone());
+            assertTrue(local.client.writeAndWait(1, new KvWrite.Renew(lease)).isDone());
             local.run(RENEWAL);
         }
 
@@ -62,7 +62,7 @@ class PullTreeTest {
             long writes = local.host(observer).writeCount;
             assertTrue(writes >= 1 && writes <= 4, "n" + observer + " wrote " + writes + " times");
         }
-        local.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
+        local.client.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
         local.run(AT_ONCE);
         cluster.all()
                 .forEach(number -> assertEquals(1, local.host(number).keyChanges.size(), "n" + number));
@@ -72,8 +72,8 @@ class PullTreeTest {
     @Test
     void writesInQuickSuccessionDoNotWaitForDeferredPulls() {
         for (int i = 1; i <= 20; i++) {
-            local.writeAndWait(1, new KvWrite.Set("first", KvValue.of("value"), 0));
-            local.writeAndWait(1, new KvWrite.Set("second", KvValue.of("value"), 0));
+            local.client.writeAndWait(1, new KvWrite.Set("first", KvValue.of("value"), 0));
+            local.client.writeAndWait(1, new KvWrite.Set("second", KvValue.of("value"), 0));
             local.run(AT_ONCE);
 
             for (int number : cluster.all()) {
@@ -88,14 +88,14 @@ class PullTreeTest {
         long lease = grant(1);
         for (int leaf : secondTier().subList(0, 3)) {
             local.run(Duration.ofSeconds(4));
-            local.writeAndWait(1, new KvWrite.Renew(lease));
+            local.client.writeAndWait(1, new KvWrite.Renew(lease));
             long begin = local.nanos();
-            assertInstanceOf(Reading.Found.class, local.read(leaf, "key", SECOND));
+            assertInstanceOf(Reading.Found.class, local.client.read(leaf, "key", SECOND));
             assertTrue(local.nanos() - begin < AT_ONCE.toNanos(), "read on n" + leaf);
 
             local.run(Duration.ofSeconds(4));
             begin = local.nanos();
-            assertTrue(local.writeAndWait(leaf, new KvWrite.Renew(lease)).isDone());
+            assertTrue(local.client.writeAndWait(leaf, new KvWrite.Renew(lease)).isDone());
             assertTrue(local.nanos() - begin < AT_ONCE.toNanos(), "renewal on n" + leaf);
         }
     }
@@ -124,12 +124,12 @@ class PullTreeTest {
         int leaf = secondTier().get(0);
         int upstream = upstreamOf(leaf);
 
-        local.cut(leaf, upstream);
+        local.network.cut(leaf, upstream);
         local.run(Duration.ofSeconds(4));
         assertTrue(observers().contains(upstreamOf(leaf)) && upstreamOf(leaf) != upstream);
         assertEquals(List.of(), quorumEvents(cluster.all()));
 
-        local.heal();
+        local.network.heal();
         local.run(Duration.ofSeconds(32));
         assertEquals(upstream, upstreamOf(leaf));
     }
@@ -157,7 +157,7 @@ class PullTreeTest {
         local.kill(former);
 
         for (int i = 0; i < 140; i++) {
-            local.writeAndWait(writer, new KvWrite.Renew(lease));
+            local.client.writeAndWait(writer, new KvWrite.Renew(lease));
             local.run(RENEWAL);
         }
 
@@ -178,7 +178,7 @@ class PullTreeTest {
     }
 
     private long grant(int number) {
-        return ((Outcome.Done) local.writeAndWait(number, new KvWrite.Grant(Duration.ofMinutes(5)))).lease();
+        return ((Outcome.Done) local.client.writeAndWait(number, new KvWrite.Grant(Duration.ofMinutes(5)))).lease();
     }
 
     private List<Integer> observers() {

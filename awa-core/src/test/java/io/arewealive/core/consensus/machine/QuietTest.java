@@ -406,7 +406,7 @@ class QuietTest {
     }
 
     private void stop(int number) {
-        long token = cluster.request(number, t -> new Input.Leave(t, TIMEOUT.toNanos()));
+        long token = cluster.client.request(number, t -> new Input.Leave(t, TIMEOUT.toNanos()));
         cluster.runUntil(
                 TIMEOUT.plusSeconds(1),
                 "the node has left",
@@ -427,9 +427,9 @@ class QuietTest {
     }
 
     private Outcome submit(Command command) {
-        return cluster.await(
+        return cluster.client.await(
                 viewer,
-                cluster.request(
+                cluster.client.request(
                         viewer,
                         token -> new Input.Submit(
                                 token, CommandId.madeAt(0), "operator:test", command, TIMEOUT.toNanos())));

@@ -37,8 +37,8 @@ class RestoredStateTest {
     @Test
     void newClusterKeepsTableAndKeysAndWaitsForTheNodes() {
         startThree();
-        assertInstanceOf(Done.class, cluster.editAndWait(2, new TableEdit.SetVoter(id(3), false)));
-        cluster.writeAndWait(1, new KvWrite.Set("kept", KvValue.of("value"), 0));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(2, new TableEdit.SetVoter(id(3), false)));
+        cluster.client.writeAndWait(1, new KvWrite.Set("kept", KvValue.of("value"), 0));
         CapturedState copy = capture(2);
 
         ClusterState state = restore(copy);
@@ -57,7 +57,7 @@ class RestoredStateTest {
         startThree();
 
         for (int i = 0; i < 20; i++) {
-            cluster.writeAndWait(1, new KvWrite.Set("k" + i, KvValue.of("v"), 0));
+            cluster.client.writeAndWait(1, new KvWrite.Set("k" + i, KvValue.of("v"), 0));
             CapturedState copy = capture(1 + i % 3);
             assertTrue(
                     ClusterState.restore(copy.state().get()).kv().find("k" + i).isPresent());
@@ -67,8 +67,8 @@ class RestoredStateTest {
     @Test
     void newClusterDropsLeasesAndRaisesFencingTokens() {
         startThree();
-        long lease = lease(cluster.writeAndWait(1, new KvWrite.Grant(Duration.ofSeconds(30))));
-        cluster.writeAndWait(1, new KvWrite.Set("owner", KvValue.of("n1"), lease));
+        long lease = lease(cluster.client.writeAndWait(1, new KvWrite.Grant(Duration.ofSeconds(30))));
+        cluster.client.writeAndWait(1, new KvWrite.Set("owner", KvValue.of("n1"), lease));
         CapturedState copy = capture(1);
 
         ClusterState state = restore(copy);
@@ -129,7 +129,7 @@ class RestoredStateTest {
     }
 
     private Object requestCapture(int number) {
-        long token = cluster.request(
+        long token = cluster.client.request(
                 number, t -> new Input.Capture(t, Duration.ofSeconds(2).toNanos()));
         cluster.runUntil(
                 Duration.ofSeconds(5),

@@ -114,16 +114,16 @@ class RetryTest {
         cluster.start(2, false);
         cluster.start(3, false);
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
-        var id = cluster.newCommandId(2);
+        var id = cluster.client.newCommandId(2);
         assertInstanceOf(Outcome.Done.class, set(cluster, 2, id, "old"));
-        assertInstanceOf(Outcome.Done.class, set(cluster, 3, cluster.newCommandId(3), "new"));
+        assertInstanceOf(Outcome.Done.class, set(cluster, 3, cluster.client.newCommandId(3), "new"));
         assertTrue(
                 assertInstanceOf(Outcome.Done.class, set(cluster, 1, id, "old")).already());
 
         int leader = cluster.leader();
         for (int i = 0; i < RecentCommands.MAX_OUTCOMES; i++) {
             long number = i;
-            cluster.request(
+            cluster.client.request(
                     leader,
                     t -> new Input.Submit(
                             t,
@@ -136,7 +136,7 @@ class RetryTest {
                 Duration.ofSeconds(20),
                 "the commands are applied",
                 () -> cluster.host(leader).committedIndex > RecentCommands.MAX_OUTCOMES);
-        assertInstanceOf(Outcome.Done.class, set(cluster, leader, cluster.newCommandId(leader), "newer"));
+        assertInstanceOf(Outcome.Done.class, set(cluster, leader, cluster.client.newCommandId(leader), "newer"));
 
         for (boolean restarted : new boolean[] {false, true}) {
             if (restarted) {
@@ -150,7 +150,7 @@ class RetryTest {
                 assertTrue(queried.message().contains("outcome is no longer known"), queried::message);
             }
         }
-        assertInstanceOf(Outcome.Done.class, set(cluster, 1, cluster.newCommandId(1), "newest"));
+        assertInstanceOf(Outcome.Done.class, set(cluster, 1, cluster.client.newCommandId(1), "newest"));
     }
 
     @Test
@@ -160,7 +160,7 @@ class RetryTest {
         cluster.settle(Duration.ofSeconds(10), 1);
         for (int i = 0; i < 2_000; i++) {
             long number = i;
-            cluster.request(
+            cluster.client.request(
                     1,
                     t -> new Input.Submit(
                             t, new CommandId(new UUID(8, number)), "test", new Command.Noop(), TIMEOUT.toNanos()));
@@ -186,16 +186,16 @@ class RetryTest {
         int leader = cluster.leader();
         for (int other = 1; other <= 3; other++) {
             if (other != leader) {
-                cluster.cut(leader, other);
+                cluster.network.cut(leader, other);
             }
         }
-        var id = cluster.newCommandId(leader);
+        var id = cluster.client.newCommandId(leader);
         for (int attempt = 0; attempt < 3; attempt++) {
             var outcome = assertInstanceOf(Outcome.Unknown.class, set(cluster, leader, id, "v"));
             assertFalse(outcome.forgotten());
         }
-        assertInstanceOf(Outcome.NoQuorum.class, set(cluster, leader, cluster.newCommandId(leader), "w"));
-        cluster.heal();
+        assertInstanceOf(Outcome.NoQuorum.class, set(cluster, leader, cluster.client.newCommandId(leader), "w"));
+        cluster.network.heal();
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         assertInstanceOf(Outcome.Done.class, set(cluster, leader, id, "v"));
     }
@@ -212,7 +212,7 @@ class RetryTest {
         long index = cluster.host(1).committedIndex;
         for (int batch = 0; batch < 21; batch++) {
             for (int i = 0; i < 1_000; i++) {
-                cluster.write(1, cluster.newCommandId(1), new KvWrite.Unset("k"), TIMEOUT);
+                cluster.client.write(1, cluster.client.newCommandId(1), new KvWrite.Unset("k"), TIMEOUT);
             }
             cluster.run(TIMEOUT);
         }
@@ -246,7 +246,7 @@ class RetryTest {
     }
 
     private static Outcome set(LocalCluster cluster, int node, CommandId id, String value) {
-        return cluster.await(node, cluster.write(node, id, new KvWrite.Set("k", KvValue.of(value), 0), TIMEOUT));
+        return cluster.client.await(node, cluster.client.write(node, id, new KvWrite.Set("k", KvValue.of(value), 0), TIMEOUT));
     }
 
     private static String value(LocalCluster cluster, int node) {
@@ -261,7 +261,7 @@ class RetryTest {
     }
 
     private static Outcome queryOutcome(LocalCluster cluster, int node, CommandId id) {
-        long token = cluster.request(node, t -> new Input.QueryOutcome(t, id));
+        long token = cluster.client.request(node, t -> new Input.QueryOutcome(t, id));
         cluster.runUntil(
                 Duration.ofSeconds(1),
                 "its outcome",

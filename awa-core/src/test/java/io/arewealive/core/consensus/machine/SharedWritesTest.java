@@ -49,9 +49,9 @@ class SharedWritesTest {
     }
 
     private Outcome submit(Command command) {
-        CommandId id = cluster.newCommandId(2);
-        return cluster.await(
-                2, cluster.request(2, token -> new Input.Submit(token, id, "test", command, SECOND.toNanos())));
+        CommandId id = cluster.client.newCommandId(2);
+        return cluster.client.await(
+                2, cluster.client.request(2, token -> new Input.Submit(token, id, "test", command, SECOND.toNanos())));
     }
 
     @Test
@@ -100,7 +100,7 @@ class SharedWritesTest {
     private long batchesOfTheLeader(int writes) {
         for (int i = 0; i < writes; i++) {
             int leader = cluster.leader();
-            cluster.write(leader, cluster.newCommandId(leader), new KvWrite.Set("key", KvValue.of("v" + i), 0), SECOND);
+            cluster.client.write(leader, cluster.client.newCommandId(leader), new KvWrite.Set("key", KvValue.of("v" + i), 0), SECOND);
             cluster.run(SECOND);
         }
         return envelopes().map(Envelope::timeMillis).distinct().count();

@@ -28,8 +28,8 @@ class SlowHealingTest {
         cluster.local.run(SECOND.multipliedBy(6));
         cluster.assertShown(side, others, OFFLINE);
 
-        cluster.local.maxHandshake = Duration.ofMillis(handshakeMillis);
-        cluster.local.heal();
+        cluster.local.network.maxHandshake = Duration.ofMillis(handshakeMillis);
+        cluster.local.network.heal();
         cluster.await(SECOND.multipliedBy(10), cluster.all(), cluster.all(), ONLINE);
         cluster.local.run(SECOND.multipliedBy(4));
 
@@ -46,8 +46,8 @@ class SlowHealingTest {
         cluster.partition(side);
         cluster.local.run(SECOND.multipliedBy(6));
 
-        cluster.local.together(() -> {
-            cluster.local.heal();
+        cluster.local.network.together(() -> {
+            cluster.local.network.heal();
             cluster.partition(staying);
         });
 
@@ -64,9 +64,9 @@ class SlowHealingTest {
         cluster.local.run(SECOND.multipliedBy(6));
         cluster.assertShown(List.of(3), voters, OFFLINE);
 
-        cluster.local.together(() -> {
-            cluster.local.heal();
-            cluster.local.cut(3, Collections.max(voters));
+        cluster.local.network.together(() -> {
+            cluster.local.network.heal();
+            cluster.local.network.cut(3, Collections.max(voters));
         });
 
         cluster.await(SECOND.multipliedBy(8), List.of(3), voters, ONLINE);
@@ -89,7 +89,7 @@ class SlowHealingTest {
         var cluster = new LargeCluster(12, 2);
         cluster.partition(List.of(2, 4));
         cluster.local.run(SECOND.multipliedBy(4));
-        cluster.local.heal();
+        cluster.local.network.heal();
         cluster.local.run(SECOND.multipliedBy(3));
 
         cluster.local.host(3).frozen = true;
@@ -115,8 +115,8 @@ class SlowHealingTest {
         cluster.local.run(Duration.ofSeconds(4));
         cluster.assertShown(cluster.allExcept(follower), follower, OFFLINE);
 
-        cluster.local.postponesViews = true;
-        cluster.local.heal();
+        cluster.local.network.postponesViews = true;
+        cluster.local.network.heal();
 
         cluster.await(Duration.ofMillis(2_500), cluster.all(), cluster.all(), ONLINE);
     }

@@ -49,7 +49,7 @@ class StaleVotersTest {
         cluster.run(TIMEOUT);
 
         assertRefused(3, "its log ends at index");
-        assertInstanceOf(Done.class, cluster.editAndWait(leader, new TableEdit.Add(node(90))));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(leader, new TableEdit.Add(node(90))));
     }
 
     @Test
@@ -95,12 +95,12 @@ class StaleVotersTest {
     void outdatedVoterFormsNoQuorumWithLaggingVoter() {
         startThree();
         MemoryDisk copy = copyOf(3);
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         cluster.run(Duration.ofSeconds(1));
         add(10, 5);
         cluster.kill(1);
         cluster.kill(3);
-        cluster.heal();
+        cluster.network.heal();
 
         restoreCopy(3, copy, cluster.host(3).starts);
         cluster.run(Duration.ofSeconds(20));
@@ -199,10 +199,10 @@ class StaleVotersTest {
         startThree();
         cluster.kill(3);
         cluster.run(Duration.ofSeconds(1));
-        cluster.cutOneWay(1, 3);
+        cluster.network.cutOneWay(1, 3);
         cluster.boot(cluster.host(3));
         cluster.run(Duration.ofMillis(60));
-        cluster.heal();
+        cluster.network.heal();
         cluster.run(Duration.ofMillis(150));
         cluster.kill(2);
 
@@ -282,7 +282,7 @@ class StaleVotersTest {
                 cluster.host(2).snapshot().status().problems().stream()
                         .anyMatch(p -> p.severity() == Severity.CRITICAL && "n1".equals(p.subject())),
                 cluster::describe);
-        var reading = assertInstanceOf(Reading.NoLeader.class, cluster.read(1, "k", Duration.ofSeconds(2)));
+        var reading = assertInstanceOf(Reading.NoLeader.class, cluster.client.read(1, "k", Duration.ofSeconds(2)));
         assertTrue(reading.message().contains("use another node"), reading::message);
     }
 
@@ -335,7 +335,7 @@ class StaleVotersTest {
     void lateMessageOfPreviousProcessDoesNotExcludeItsSuccessor() {
         startThree();
         long previous = cluster.host(3).starts.last();
-        cluster.cut(2, 3);
+        cluster.network.cut(2, 3);
         restart(3);
 
         cluster.post(
@@ -347,7 +347,7 @@ class StaleVotersTest {
                         cluster.nanos(),
                         new Message.Raft(new RaftMessage.Position(1, 1))));
         cluster.run(Duration.ofMillis(100));
-        cluster.heal();
+        cluster.network.heal();
 
         cluster.settle(TIMEOUT, 1, 2, 3);
         assertTrue(cluster.host(3).snapshot().refusal().isEmpty());
@@ -361,7 +361,7 @@ class StaleVotersTest {
         cluster.settle(TIMEOUT, 1, 2, 3, 4);
         MemoryDisk copy = copyOf(3);
         IncarnationHistory copiedStarts = cluster.host(3).starts;
-        assertInstanceOf(Done.class, cluster.editAndWait(1, new TableEdit.SetVoter(LocalCluster.id(3), false)));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(1, new TableEdit.SetVoter(LocalCluster.id(3), false)));
         add(10, 20);
         cluster.runUntil(
                 TIMEOUT,
@@ -374,7 +374,7 @@ class StaleVotersTest {
         cluster.run(TIMEOUT);
         assertTrue(cluster.host(3).snapshot().refusal().isEmpty());
 
-        assertInstanceOf(Done.class, cluster.editAndWait(1, new TableEdit.SetVoter(LocalCluster.id(3), true)));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(1, new TableEdit.SetVoter(LocalCluster.id(3), true)));
         cluster.runUntil(
                 TIMEOUT,
                 "n3 votes",
@@ -398,7 +398,7 @@ class StaleVotersTest {
 
     private void add(int from, int count) {
         for (int i = 0; i < count; i++) {
-            Outcome outcome = cluster.editAndWait(leader, new TableEdit.Add(node(from + 100 * i)));
+            Outcome outcome = cluster.client.editAndWait(leader, new TableEdit.Add(node(from + 100 * i)));
             assertInstanceOf(Done.class, outcome);
         }
         cluster.run(Duration.ofSeconds(1));

@@ -39,13 +39,13 @@ class StallsTest {
         int leader = large.local.leader();
         observers.forEach(number -> {
             large.local.kill(number);
-            large.local.cutOneWay(number, leader);
-            large.local.cutOneWay(leader, number);
+            large.local.network.cutOneWay(number, leader);
+            large.local.network.cutOneWay(leader, number);
             large.local.boot(large.local.host(number));
         });
         large.local.run(SOON);
-        large.local.postponesViews = true;
-        large.local.heal();
+        large.local.network.postponesViews = true;
+        large.local.network.heal();
 
         large.local.run(Duration.ofSeconds(5));
 
@@ -59,9 +59,9 @@ class StallsTest {
     @Test
     void observerReportsVotersThatElectNoLeader() {
         start(4);
-        cluster.cut(1, 2);
-        cluster.cut(1, 3);
-        cluster.cut(2, 3);
+        cluster.network.cut(1, 2);
+        cluster.network.cut(1, 3);
+        cluster.network.cut(2, 3);
 
         cluster.run(SOON);
 
@@ -93,7 +93,7 @@ class StallsTest {
     void voterWithFullDiskGivesNoRedundancy() {
         start(3);
         cluster.fillDisk(3);
-        cluster.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
+        cluster.client.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
 
         cluster.run(SOON);
 
@@ -110,10 +110,10 @@ class StallsTest {
             }
         });
 
-        cluster.read(2, "key", SOON);
+        cluster.client.read(2, "key", SOON);
         cluster.kill(2);
         cluster.boot(cluster.host(2));
-        cluster.read(2, "key", SOON);
+        cluster.client.read(2, "key", SOON);
 
         assertNotEquals(numbers.get(0), numbers.get(1));
     }
@@ -153,11 +153,11 @@ class StallsTest {
         cluster.useDefaultProfile(500);
         cluster.snapshots = NodeSetup.Snapshots.every(20);
         start(3);
-        cluster.writeAndWait(1, new KvWrite.Set("large", KvValue.of("x".repeat(20_000)), 0));
+        cluster.client.writeAndWait(1, new KvWrite.Set("large", KvValue.of("x".repeat(20_000)), 0));
         cluster.syncNanos = 20_000_000;
 
         for (int count = 0; count < 600; count++) {
-            cluster.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
+            cluster.client.writeAndWait(1, new KvWrite.Set("key", KvValue.of("value"), 0));
             if (count == 200) {
                 cluster.start(4, false);
             }
@@ -235,7 +235,7 @@ class StallsTest {
 
         cluster.boot(cluster.host(4));
         cluster.run(SOON);
-        cluster.search();
+        cluster.network.search();
 
         cluster.settle(SOON, 1, 4);
     }
@@ -260,10 +260,10 @@ class StallsTest {
         cluster.run(SOON);
         cluster.boot(cluster.host(1));
         cluster.run(SOON);
-        cluster.search();
+        cluster.network.search();
 
         cluster.run(Duration.ofSeconds(2));
-        cluster.search(); // the first one has only shown it the new epoch
+        cluster.network.search(); // the first one has only shown it the new epoch
 
         cluster.settle(SOON, 1, 10);
     }

@@ -38,11 +38,11 @@ class StatusRowsTest {
 
     /** An event in the cluster. */
     enum Change {
-        WRITE(local -> local.writeAndWait(5, new KvWrite.Set("key", KvValue.of("value"), 0))),
+        WRITE(local -> local.client.writeAndWait(5, new KvWrite.Set("key", KvValue.of("value"), 0))),
         KILL(local -> local.kill(11)),
         STOP(local -> local.stop(11)),
         JOIN(local -> local.start(SIZE + 1, false)),
-        EDIT(local -> local.editAndWait(
+        EDIT(local -> local.client.editAndWait(
                 5, new TableEdit.Update(LocalCluster.id(11), NodeEdit.none().withPort(7_000))));
 
         @SuppressWarnings("ImmutableEnumChecker") // the lambdas have no state
@@ -72,19 +72,19 @@ class StatusRowsTest {
             change.action.accept(local);
             assertPublishedIsCurrent(change.name());
         }
-        local.editAndWait(5, new TableEdit.Delete(LocalCluster.id(11), true));
+        local.client.editAndWait(5, new TableEdit.Delete(LocalCluster.id(11), true));
         assertPublishedIsCurrent("deleted");
         local.stop(12);
         assertPublishedIsCurrent("stopped");
         local.boot(local.host(12));
         assertPublishedIsCurrent("restarted");
         var maintenance = new Command.BeginMaintenance(Optional.empty(), 60_000, "test");
-        local.await(
+        local.client.await(
                 5,
-                local.request(
+                local.client.request(
                         5,
                         token -> new Input.Submit(
-                                token, local.newCommandId(5), "operator", maintenance, MOMENT.toNanos())));
+                                token, local.client.newCommandId(5), "operator", maintenance, MOMENT.toNanos())));
         assertPublishedIsCurrent("maintenance");
     }
 
@@ -92,7 +92,7 @@ class StatusRowsTest {
     private void assertPublishedIsCurrent(String after) {
         local.run(MOMENT);
         ClusterStatus published = published();
-        long token = local.request(VIEWER, each -> new Input.QueryStatus(each, MOMENT.toNanos()));
+        long token = local.client.request(VIEWER, each -> new Input.QueryStatus(each, MOMENT.toNanos()));
         local.runUntil(
                 Duration.ofSeconds(2),
                 "the status",

@@ -99,8 +99,8 @@ class StepsAtRestTest {
         var write = new Command.Write(new KvWrite.Unset("key"));
         for (LongFunction<Input> request : List.<LongFunction<Input>>of(
                 token -> new Input.ReadKey(token, "key", timeout),
-                token -> new Input.Submit(token, cluster.newCommandId(1), "operator", write, timeout))) {
-            long token = cluster.request(1, request);
+                token -> new Input.Submit(token, cluster.client.newCommandId(1), "operator", write, timeout))) {
+            long token = cluster.client.request(1, request);
 
             cluster.run(Duration.ofMillis(20));
 

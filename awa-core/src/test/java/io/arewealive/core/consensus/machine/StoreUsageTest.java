@@ -56,7 +56,7 @@ class StoreUsageTest {
     }
 
     private void write(KvWrite write) {
-        assertTrue(cluster.writeAndWait(1, write).isDone());
+        assertTrue(cluster.client.writeAndWait(1, write).isDone());
     }
 
     private List<String> warnings() {

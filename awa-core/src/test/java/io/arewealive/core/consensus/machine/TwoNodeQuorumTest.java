@@ -54,7 +54,7 @@ class TwoNodeQuorumTest {
     }
 
     private Outcome set(int node, String value) {
-        return cluster.writeAndWait(node, new KvWrite.Set("key", KvValue.of(value), 0));
+        return cluster.client.writeAndWait(node, new KvWrite.Set("key", KvValue.of(value), 0));
     }
 
     private String valueAt(int node) {
@@ -109,7 +109,7 @@ class TwoNodeQuorumTest {
 
     @Test
     void oneNodeContinuesAfterPartitionAndTheOtherReportsIt() {
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         cluster.runUntil(SOON, "one node continues", () -> !recordNames(Optional.empty()));
         int left = tieBreaker.record.orElseThrow().alone().equals(Optional.of(id(1))) ? 1 : 2;
 
@@ -120,7 +120,7 @@ class TwoNodeQuorumTest {
                 problems(3 - left).contains("the tie-breaker lets the other node continue alone: n" + left),
                 problems(3 - left));
         assertTrue(problems(3 - left).contains("awa recover --force --data /data"), problems(3 - left));
-        cluster.heal();
+        cluster.network.heal();
         awaitBoth();
         cluster.runUntil(SOON, "the other node has caught up", () -> "alone".equals(valueAt(3 - left)));
     }
@@ -163,7 +163,7 @@ class TwoNodeQuorumTest {
         assertInstanceOf(Outcome.Done.class, set(2, "alone"));
         Optional<TieBreakerRecord> both = tieBreaker.record.map(
                 now -> new TieBreakerRecord(now.number() - 1, now.epoch(), now.starts(), Optional.empty()));
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         cluster.boot(cluster.host(1));
         cluster.run(SOON);
 
@@ -190,19 +190,19 @@ class TwoNodeQuorumTest {
         awaitBoth();
         cluster.kill(1);
         assertInstanceOf(Outcome.Done.class, set(2, "last"));
-        cluster.cut(1, 2);
+        cluster.network.cut(1, 2);
         cluster.boot(cluster.host(1));
         cluster.run(SOON);
 
         tieBreaker.record = backup;
         cluster.run(Duration.ofSeconds(12));
         assertFalse(set(1, "not") instanceof Outcome.Done);
-        cluster.heal();
+        cluster.network.heal();
 
         awaitBoth();
         cluster.runUntil(SOON, "no problem", () -> (problems(1) + problems(2)).equals("[][]"));
         cluster.kill(2);
-        assertInstanceOf(Outcome.Done.class, cluster.writeAndWait(1, new KvWrite.Set("other", KvValue.of("alone"), 0)));
+        assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(1, new KvWrite.Set("other", KvValue.of("alone"), 0)));
         assertEquals("last", valueAt(1));
     }
 
@@ -235,7 +235,7 @@ class TwoNodeQuorumTest {
         assertInstanceOf(Outcome.Done.class, set(1, "two of three"));
         assertEquals(number, tieBreaker.record.orElseThrow().number());
 
-        assertInstanceOf(Outcome.Done.class, cluster.editAndWait(1, new TableEdit.Delete(id(3), true)));
+        assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Delete(id(3), true)));
         cluster.runUntil(SOON, "two voters", () -> voters() == 2);
         cluster.run(Duration.ofSeconds(1));
         cluster.kill(1);
@@ -310,7 +310,7 @@ class TwoNodeQuorumTest {
             }
 
             Outcome outcome =
-                    services.writeAndWait(3 - stopped, new KvWrite.Set("key", KvValue.of("round " + round), 0));
+                    services.client.writeAndWait(3 - stopped, new KvWrite.Set("key", KvValue.of("round " + round), 0));
 
             assertInstanceOf(Outcome.Done.class, outcome, "round " + round);
             services.boot(services.host(stopped));

@@ -37,7 +37,7 @@ class ViewSuspensionTest {
         cluster.local.run(SECOND.multipliedBy(8));
         assertEquals(cluster.all(), suspended(cluster, cluster.all()), "a failure changes nothing");
 
-        cluster.local.editAndWait(1, new TableEdit.Delete(LocalCluster.id(21), false));
+        cluster.local.client.editAndWait(1, new TableEdit.Delete(LocalCluster.id(21), false));
         cluster.local.run(SECOND.multipliedBy(8));
         assertEquals(List.of(), suspended(cluster, cluster.all()));
         assertEquals(List.of(), cluster.stateChanges(cluster.all(), cluster.all()));
@@ -61,13 +61,13 @@ class ViewSuspensionTest {
 
         cluster.local.stop(19);
         cluster.local.run(SECOND);
-        cluster.local.editAndWait(1, new TableEdit.Delete(LocalCluster.id(19), false));
+        cluster.local.client.editAndWait(1, new TableEdit.Delete(LocalCluster.id(19), false));
         cluster.local.run(SECOND.multipliedBy(22));
-        cluster.local.releaseIdleConnections(SECOND.multipliedBy(12));
+        cluster.local.network.releaseIdleConnections(SECOND.multipliedBy(12));
 
         assertEquals(OptionalLong.of(before + 1), cluster.status(1, 26).version());
         assertEquals(OptionalLong.of(before + 1), cluster.status(15, 26).version());
-        assertEquals(4, cluster.local.connectionCount(1), "two voters and two neighbours");
+        assertEquals(4, cluster.local.network.connectionCount(1), "two voters and two neighbours");
     }
 
     /** A candidate for a vote must have reported its position to the new leader. */
@@ -82,8 +82,8 @@ class ViewSuspensionTest {
         assertEquals(3, cluster.voters().size());
         assertFalse(cluster.voters().contains(voter));
         cluster.local.run(SECOND.multipliedBy(20));
-        cluster.local.releaseIdleConnections(SECOND.multipliedBy(12));
-        assertTrue(cluster.local.connectionCount(cluster.local.leader()) <= 6);
+        cluster.local.network.releaseIdleConnections(SECOND.multipliedBy(12));
+        assertTrue(cluster.local.network.connectionCount(cluster.local.leader()) <= 6);
     }
 
     @ParameterizedTest
@@ -104,7 +104,7 @@ class ViewSuspensionTest {
         cluster.partition(List.of(12, 13, 20));
         cluster.local.run(Duration.ofSeconds(10));
 
-        cluster.local.heal();
+        cluster.local.network.heal();
 
         cluster.await(SECOND.multipliedBy(4), cluster.all(), cluster.all(), ONLINE);
     }
@@ -113,8 +113,8 @@ class ViewSuspensionTest {
     void fewNodesOfManyFindEachOtherAfterRestart() {
         var cluster = new LargeCluster(SIZE, 6);
         List<Integer> running = List.of(1, 5, 9, 20);
-        cluster.local.together(() -> cluster.all().forEach(cluster.local::kill));
-        cluster.local.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
+        cluster.local.network.together(() -> cluster.all().forEach(cluster.local::kill));
+        cluster.local.network.together(() -> running.forEach(number -> cluster.local.boot(cluster.local.host(number))));
 
         cluster.await(SECOND.multipliedBy(10), running, cluster.allExcept(running), OFFLINE);
         cluster.assertShown(running, running, ONLINE);
@@ -124,8 +124,8 @@ class ViewSuspensionTest {
     void observersFindEachOtherAfterRestartWithoutVoters() {
         var cluster = new LargeCluster(SIZE, 7);
         List<Integer> observers = cluster.allExcept(cluster.voters());
-        cluster.local.together(() -> cluster.all().forEach(cluster.local::kill));
-        cluster.local.together(() -> observers.forEach(number -> cluster.local.boot(cluster.local.host(number))));
+        cluster.local.network.together(() -> cluster.all().forEach(cluster.local::kill));
+        cluster.local.network.together(() -> observers.forEach(number -> cluster.local.boot(cluster.local.host(number))));
 
         cluster.await(SECOND.multipliedBy(10), observers, observers, ONLINE);
     }
@@ -137,7 +137,7 @@ class ViewSuspensionTest {
         var cluster = new LargeCluster(SIZE, seed);
         List<Integer> voters = cluster.voters();
         List<Integer> observers = cluster.allExcept(voters);
-        cluster.local.together(() -> voters.forEach(cluster.local::kill));
+        cluster.local.network.together(() -> voters.forEach(cluster.local::kill));
         cluster.local.run(SECOND.multipliedBy(5));
         cluster.local.kill(12);
         cluster.local.recover(12);

@@ -55,7 +55,7 @@ class VoterSelectionTest {
         cluster.kill(victim);
 
         int survivor = victim == 1 ? 2 : 1;
-        assertInstanceOf(Done.class, cluster.editAndWait(survivor, new TableEdit.Add(node(9))));
+        assertInstanceOf(Done.class, cluster.client.editAndWait(survivor, new TableEdit.Add(node(9))));
         awaitFullLeader(survivor);
     }
 
@@ -139,7 +139,7 @@ class VoterSelectionTest {
                         "n1 is the only node: losing it would block writes, and no other node has the data; it listens on"
                                 + " loopback, where other hosts cannot reach it"),
                 hints(1));
-        assertEquals(1, copies(cluster.editAndWait(1, new TableEdit.Add(node(9)))));
+        assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(9)))));
     }
 
     @Test
@@ -149,7 +149,7 @@ class VoterSelectionTest {
 
         for (int i = 0; i < 50; i++) {
             for (int number = 1; number <= 2; number++) {
-                Outcome outcome = cluster.editAndWait(number, new TableEdit.Add(node(100 + 2 * i + number)));
+                Outcome outcome = cluster.client.editAndWait(number, new TableEdit.Add(node(100 + 2 * i + number)));
 
                 assertEquals(2, copies(outcome));
                 long version = ((Done) outcome).number();
@@ -163,7 +163,7 @@ class VoterSelectionTest {
         startPair();
         cluster.host(2).frozen = true;
 
-        var outcome = cluster.editAndWait(1, new TableEdit.Add(node(9)));
+        var outcome = cluster.client.editAndWait(1, new TableEdit.Add(node(9)));
 
         assertEquals(1, copies(outcome));
         assertTrue(
@@ -172,7 +172,7 @@ class VoterSelectionTest {
         cluster.host(2).frozen = false;
         cluster.settle(Duration.ofSeconds(5), 1, 2);
         cluster.run(Duration.ofSeconds(1));
-        assertEquals(2, copies(cluster.editAndWait(1, new TableEdit.Add(node(10)))));
+        assertEquals(2, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(10)))));
     }
 
     @Test
@@ -180,8 +180,8 @@ class VoterSelectionTest {
         startPair();
         cluster.host(2).diskHangs = true;
 
-        Duration first = timed(() -> assertEquals(1, copies(cluster.editAndWait(1, new TableEdit.Add(node(9))))));
-        Duration second = timed(() -> assertEquals(1, copies(cluster.editAndWait(1, new TableEdit.Add(node(10))))));
+        Duration first = timed(() -> assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(9))))));
+        Duration second = timed(() -> assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(10))))));
 
         assertTrue(first.toMillis() >= 1_900 && first.toMillis() <= 2_100, first + "");
         assertTrue(second.toMillis() < 50, second + "");
@@ -192,7 +192,7 @@ class VoterSelectionTest {
         startThree();
 
         for (int number = 1; number <= 3; number++) {
-            assertTrue(copies(cluster.editAndWait(number, new TableEdit.Add(node(100 + number)))) >= 2);
+            assertTrue(copies(cluster.client.editAndWait(number, new TableEdit.Add(node(100 + number)))) >= 2);
         }
     }
 
@@ -231,7 +231,7 @@ class VoterSelectionTest {
             int at = millis;
             List<String> voters = trial.host(1).snapshot().status().voters();
             assertFalse(voters.contains("n3"), () -> "after " + at + " ms: " + voters);
-            assertInstanceOf(Done.class, trial.editAndWait(1, new TableEdit.Add(node(9))), () -> "after " + at);
+            assertInstanceOf(Done.class, trial.client.editAndWait(1, new TableEdit.Add(node(9))), () -> "after " + at);
         }
         assertTrue(promoted, "some of the moments must lie after the promotion");
     }
@@ -251,7 +251,7 @@ class VoterSelectionTest {
             int at = millis;
             assertInstanceOf(
                     Done.class,
-                    trial.editAndWait(1, new TableEdit.Add(node(9))),
+                    trial.client.editAndWait(1, new TableEdit.Add(node(9))),
                     () -> "after " + at + " ms: " + trial.describe());
         }
     }
@@ -265,7 +265,7 @@ class VoterSelectionTest {
 
     private static void leave(LocalCluster from, int... numbers) {
         long[] tokens = IntStream.of(numbers)
-                .mapToLong(number -> from.request(
+                .mapToLong(number -> from.client.request(
                         number,
                         token -> new Input.Leave(token, Duration.ofMillis(1_500).toNanos())))
                 .toArray();
@@ -297,7 +297,7 @@ class VoterSelectionTest {
             alive.add(fresh);
             editFor(rolling, Duration.ofMillis(2_500), alive, expectedPorts);
             int oldest = alive.remove(0);
-            long token = rolling.request(
+            long token = rolling.client.request(
                     oldest, t -> new Input.Leave(t, Duration.ofMillis(1_500).toNanos()));
             while (!rolling.host(oldest).answers.containsKey(token)) {
                 editFor(rolling, Duration.ofMillis(50), alive, expectedPorts);
@@ -305,7 +305,7 @@ class VoterSelectionTest {
             rolling.kill(oldest);
             rolling.hosts.remove(id(oldest));
             editFor(rolling, Duration.ofSeconds(2), alive, expectedPorts);
-            var gone = rolling.editAndWait(alive.get(0), new TableEdit.Delete(id(oldest), false));
+            var gone = rolling.client.editAndWait(alive.get(0), new TableEdit.Delete(id(oldest), false));
             assertInstanceOf(Done.class, gone, () -> rolling.describe());
         }
 
@@ -338,9 +338,9 @@ class VoterSelectionTest {
                             NodeEdit.none().withPort(port))
                     : new TableEdit.Add(row(expectedPorts.size(), name, port));
             long token =
-                    rolling.edit(node, new CommandId(new UUID(77, rolling.now().nanos())), edit, Duration.ofSeconds(5));
+                    rolling.client.edit(node, new CommandId(new UUID(77, rolling.now().nanos())), edit, Duration.ofSeconds(5));
             long begin = rolling.now().nanos();
-            Outcome outcome = rolling.await(node, token);
+            Outcome outcome = rolling.client.await(node, token);
             assertInstanceOf(Done.class, outcome, () -> rolling.describe());
             long took = (rolling.now().nanos() - begin) / 1_000_000;
             assertTrue(took < 1_000, () -> "an edit took " + took + " ms\n" + rolling.describe());

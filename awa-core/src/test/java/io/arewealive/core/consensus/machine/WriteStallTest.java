@@ -184,7 +184,7 @@ class WriteStallTest {
     }
 
     private void write(int number) {
-        cluster.write(number, cluster.newCommandId(number), new KvWrite.Set("key", KvValue.of("value"), 0), SOON);
+        cluster.client.write(number, cluster.client.newCommandId(number), new KvWrite.Set("key", KvValue.of("value"), 0), SOON);
     }
 
     private Optional<Problem> stall(int number) {
