@@ -247,11 +247,18 @@ public record ClusterStatus(
                 .toList();
     }
 
-    /** Returns the names of the jobs that have failed or were lost and have not succeeded since, unless they are paused or unregistered. */
+    /**
+     * Returns the names of the jobs that have failed or were lost and have not succeeded since, unless they are paused
+     * or unregistered. A run that still has retries left does not count as failed, except while the whole cluster is in
+     * maintenance.
+     */
     public Set<String> failingJobs() {
-        // Information stands for a first retry, or for a failure that a maintenance window mutes.
+        // Ignore a retrying job whose problem is only information: it has no earlier failure. A cluster window mutes
+        // all job problems to information, so the severity does not tell the two cases apart then.
+        boolean isMuted = problems.stream()
+                .anyMatch(problem -> problem.code() == ProblemCode.MAINTENANCE && problem.subject().equals("cluster"));
         Set<String> retrying = jobs().stream()
-                .filter(job -> job.state() == JobState.RETRYING)
+                .filter(job -> !isMuted && job.state() == JobState.RETRYING)
                 .map(job -> "schedule " + job.name())
                 .collect(Collectors.toSet());
         Set<String> subjects = problems.stream()

@@ -27,8 +27,18 @@ final class TaskFailureProblems {
     private final Map<NodeId, NodeStatus> online;
     private final SortedMap<String, List<Failure>> bySubject = new TreeMap<>();
 
-    /** @param isCurrent whether the failure needs attention. Otherwise the task works again, or the node is in maintenance */
-    private record Failure(String leadership, String node, Candidate candidate, boolean isCurrent) {}
+    /**
+     * A failure of a task on one node.
+     *
+     * @param persists whether the task has not worked again since
+     * @param isMuted whether the node is in maintenance
+     */
+    private record Failure(String leadership, String node, Candidate candidate, boolean persists, boolean isMuted) {
+
+        boolean needsAttention() {
+            return persists && !isMuted;
+        }
+    }
 
     TaskFailureProblems(ClusterStatus status) {
         mutes = Mutes.of(status);
@@ -45,12 +55,12 @@ final class TaskFailureProblems {
             NodeStatus node = online.get(each.node());
             if (node != null && !each.shownFailure().isEmpty()) {
                 // A node that is passed over because the task fails only there cannot show that it has been repaired.
-                boolean isCurrent = !mutes.nodes().contains(node.name())
-                        && (!each.isFailureSettled() || (each.hasFailed() && worksElsewhere));
+                boolean persists = !each.isFailureSettled() || (each.hasFailed() && worksElsewhere);
+                boolean isMuted = mutes.nodes().contains(node.name());
                 String subject = each.group().isEmpty() ? "leadership " + leadership : "group " + each.group();
                 bySubject
                         .computeIfAbsent(subject, unused -> new ArrayList<>())
-                        .add(new Failure(leadership, node.name(), each, isCurrent));
+                        .add(new Failure(leadership, node.name(), each, persists, isMuted));
             }
         }
     }
@@ -73,7 +83,7 @@ final class TaskFailureProblems {
     }
 
     private static Problem problem(String subject, List<Failure> all) {
-        List<Failure> current = all.stream().filter(Failure::isCurrent).toList();
+        List<Failure> current = all.stream().filter(Failure::needsAttention).toList();
         List<Failure> shown = current.isEmpty() ? all : current;
         Failure first = shown.stream()
                 .min(Comparator.comparing(Failure::leadership).thenComparing(Failure::node))
@@ -86,7 +96,7 @@ final class TaskFailureProblems {
                 current.isEmpty() ? Severity.INFO : Severity.WARNING,
                 subject,
                 message,
-                current.isEmpty()
+                all.stream().noneMatch(Failure::persists)
                         ? "the log of " + first.node()
                                 + " shows the cause; nothing needs to be done unless the task fails again"
                         : "fix the cause shown in the log of " + first.node()

@@ -3,6 +3,13 @@ package io.arewealive.core.failover.leadership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.timeout;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
 
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
@@ -100,6 +107,35 @@ class ParticipationTest {
 
         assertEquals("interrupted", next(calls));
         assertStopWaitsForTheGate(Duration.ofSeconds(6)); // the task is named in the log after 5 s
+    }
+
+    @Test
+    void longRunThatALeaderChangeStopsResetsTheBackoff() throws InterruptedException {
+        Participation observed = spy(part);
+        var run = new LeaderTaskRun(observed, this::failUnlessTokenIsTwo, threads);
+
+        for (long token = 1; token <= 3; token++) {
+            run.leadershipChanging(token, Optional.empty());
+            run.changed(true, token);
+            if (token == 2) {
+                assertEquals("started", next(calls));
+                nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+            } else {
+                verify(observed, timeout(60_000)).taskFailed(contains("token " + token), any(), any());
+            }
+            run.leadershipChanging(0, Optional.empty());
+            run.changed(false, token);
+        }
+
+        verify(observed, times(2)).taskFailed(any(), any(), eq(Duration.ofSeconds(1)));
+    }
+
+    private void failUnlessTokenIsTwo(long token) throws InterruptedException {
+        if (token != 2) {
+            throw new IllegalStateException("token " + token);
+        }
+        calls.add("started");
+        gate.acquire();
     }
 
     @Test
