@@ -56,7 +56,6 @@ nav:
           - jobs.md
           - cron.md
           - job-operations.md
-          - tenants.md
           - leadership.md
           - locks.md
           - key-value-store.md
@@ -88,15 +87,12 @@ nav:
           - security.md
           - recovery.md
           - patching.md
-          - package-maintenance.md
           - upgrading.md
   - Explanations:
       - concepts.md
       - faq.md
       - choosing.md
       - guarantees.md
-      - design.md
-      - database-quorum.md
   - Reference:
       - troubleshooting.md
       - configuration.md
@@ -113,6 +109,9 @@ nav:
           - project/SECURITY.md
           - project/CONTRIBUTING.md
           - development/long-tests.md
+          - development/test-tags.md
           - development/simulators.md
           - development/releases.md
           - project/ARCHITECTURE.md
+          - development/design.md
+          - development/database-quorum.md

@@ -1,5 +1,5 @@
 /*
- * The database as a passive voter. docs/database-quorum.md explains the rules, the bounds, and what is left out.
+ * The database as a passive voter. docs/development/database-quorum.md explains the rules, the bounds, and what is left out.
  *
  * NODES, TERMS, ENTRIES   the bounds
  * FROM, TO                the configuration before and after one change, such as DATABASE and WHEEL(3); equal for no change

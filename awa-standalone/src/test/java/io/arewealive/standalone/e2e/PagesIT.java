@@ -61,7 +61,7 @@ class PagesIT {
             List.of(START, ""),
             "jobs.md",
             List.of(START, AWAIT + "awa.status().jobs().size() == 2);\n"),
-            "tenants.md",
+            "job-operations.md",
             List.of(
                     START,
                     AWAIT + "awa.status().jobs().stream().anyMatch(job -> job.lastSuccess().isPresent()));\n" + AWAIT
@@ -89,7 +89,7 @@ class PagesIT {
             "db-1\n",
             "locks.md",
             "clean up",
-            "tenants.md",
+            "job-operations.md",
             "report for acme");
 
     private final Map<String, List<Block>> pages = new TreeMap<>();
