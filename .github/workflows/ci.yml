@@ -35,6 +35,12 @@ jobs:
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
+      # In a container, the cache of setup-java would use $HOME, but Maven uses the home directory of root.
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-ci-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-ci-
       - run: .ci/run
       - name: Build the manual
         if: matrix.java == 17
@@ -60,6 +66,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+          cache: maven
       - run: ./awa demo --once
         if: runner.os != 'Windows'
       - run: awa demo --once

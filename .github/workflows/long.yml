@@ -65,6 +65,11 @@ jobs:
         with:
           fetch-depth: 0 # the upgrade tests build earlier releases
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-long-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-long-
       - run: .ci/install
       - uses: gradle/actions/setup-gradle@v4
         if: matrix.part == 'release'
