@@ -6,7 +6,10 @@ import io.arewealive.core.base.wire.WireReader;
 /** Reads the author of a command, a change or a lease from a binary form. */
 public final class AuthorCodec {
 
-    /** The size of the longest author that earlier versions stored. It may exceed {@link Cluster#requireAuthor}. */
+    /**
+     * The maximum size of an author that earlier versions stored. It may exceed the limit of {@link
+     * Cluster#requireAuthor}.
+     */
     private static final int MAX_BYTES = 128 * 3;
 
     private AuthorCodec() {}

@@ -46,7 +46,7 @@ public record CommandResult(Code code, long number, long lease, String message) 
         FULL,
         /** The lease does not exist. */
         LEASE_GONE,
-        /** The maximum number of leases exists already. */
+        /** The maximum number of leases has been reached. */
         TOO_MANY_LEASES,
         /** An earlier attempt may have been applied, but its outcome is no longer known. This attempt was not applied. */
         FORGOTTEN
@@ -68,7 +68,8 @@ public record CommandResult(Code code, long number, long lease, String message) 
     }
 
     /**
-     * Returns the result that an outcome contains; empty if the cluster did not decide the command, or if that is not known.
+     * Converts a client outcome back to a command result. Returns empty if the cluster did not decide the command, or
+     * if it is unknown whether it did.
      *
      * @see #outcome
      */
@@ -84,9 +85,9 @@ public record CommandResult(Code code, long number, long lease, String message) 
     }
 
     /**
-     * Returns the outcome for the client that submitted the command with this id.
+     * Converts this result to the outcome for the client that submitted the command with this id.
      *
-     * @param already whether the result is that of an earlier attempt
+     * @param already true if the result comes from an earlier attempt
      */
     public Outcome outcome(CommandId id, boolean already) {
         return switch (code) {

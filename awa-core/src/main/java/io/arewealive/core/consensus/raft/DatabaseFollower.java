@@ -4,14 +4,17 @@ import io.arewealive.core.base.values.Invariants;
 import java.util.Optional;
 
 /**
- * Replicates the log of a leader to the database during one term. Entries are only appended there; content that cannot be continued is
- * replaced as a whole.
+ * Replicates the leader's log to the database during one term. New entries are only appended to the database's log. If
+ * that log is not a prefix of the leader's log, it is replaced as a whole.
  */
 final class DatabaseFollower {
-    /** A snapshot replaces the entries when they exceed both the last one and this many batches. */
+    /** A snapshot is written when the stored entries outgrow both the previous snapshot and this many batches. */
     private static final int MIN_BATCHES = 8;
 
-    /** A write without a certain result. It is repeated unchanged, so that failures leave no blocks behind. */
+    /**
+     * A write whose result is not known yet. A retry repeats the same write, so that failed attempts leave no orphaned
+     * blocks in the database.
+     */
     private record Attempt(LogWrite write, long round, long lastIndex, long at) {}
 
     private final Replica replica;
@@ -46,17 +49,22 @@ final class DatabaseFollower {
         return lastResponse;
     }
 
-    /** Returns whether commits wait for the database even if they do not need it. */
+    /** Returns true if commits wait briefly for the database even when the voters form a quorum without it. */
     boolean isAwaited() {
         return !isLagging && !database.isAway();
     }
 
-    /** Returns whether the database has the log, and has just answered. */
+    /**
+     * Returns true if the database holds the leader's log, keeps up with it, and has responded within the last
+     * heartbeat interval.
+     */
     boolean isReady() {
         return isAwaited() && matched > 0 && replica.now - lastResponse <= replica.timingNanos.heartbeat();
     }
 
-    /** Returns the index after which the database still needs the entries in memory. */
+    /**
+     * Returns the index after which the leader must keep its entries in memory, because the database still needs them.
+     */
     long neededIndex() {
         return matched > 0 ? matched : upload.map(SnapshotUpload::index).orElse(Long.MAX_VALUE);
     }
@@ -65,7 +73,10 @@ final class DatabaseFollower {
         return isAwaited() && awaitedIndex > matched && awaitedUntil > replica.now ? awaitedUntil : TimingNanos.NEVER;
     }
 
-    /** Returns how much to commit of what a quorum has. Entries wait briefly for the database, so that they outlast all nodes. */
+    /**
+     * Returns the index that may be committed, given that a quorum has stored the log up to {@code index}. The commit
+     * waits briefly for the database, so that the entries survive the loss of all nodes.
+     */
     long limit(long index) {
         if (index <= Math.max(matched, replica.commit()) || !isAwaited()) {
             awaitedIndex = 0;
@@ -118,8 +129,9 @@ final class DatabaseFollower {
     /**
      * Starts the next write if one is due.
      *
-     * @param isNeeded whether the voters alone are no quorum. Regular writes then also show other nodes that there is a leader
-     * @param readRound the latest round that a read waits for
+     * @param isNeeded true if the voters are not a quorum without the database. The leader then writes regularly, which
+     *     also shows other nodes that there is a leader
+     * @param readRound the latest heartbeat round that a linearizable read is waiting for
      */
     void send(long currentRound, boolean isNeeded, long readRound) {
         if (database.head().isEmpty() || database.isWriting() || database.isDown() || replica.now < retryAt) {
@@ -137,7 +149,8 @@ final class DatabaseFollower {
                 .map(draft -> new Attempt(
                         draft.toWrite(replica.term()), currentRound, replica.log.lastIndex(), replica.now)));
         if (attempt.isEmpty() && isSilent && onlyChecks) {
-            // It keeps the former round: a successor concludes from an unchanged head that no lease was renewed.
+            // Only check the head, without writing. The check keeps the last confirmed round instead of confirming the
+            // current one, because the next leader concludes from an unchanged head that no lease was renewed.
             attempt = Optional.of(new Attempt(LogWrite.checkOf(head), round, matched, replica.now));
         }
         attempt.map(Attempt::write).ifPresent(database::write);
@@ -149,7 +162,10 @@ final class DatabaseFollower {
                 || replica.log.membershipAt(replica.commit()).usesDatabase();
     }
 
-    /** A log that is no longer continued must not be loaded months later. */
+    /**
+     * Returns a write that clears the database's log, or empty if there is nothing to clear. A log that is no longer
+     * updated is removed so that no node loads it months later.
+     */
     private Optional<LogDraft> removal(LogHead head) {
         upload = Optional.empty();
         if (!head.log().hasContent() && (head.owner().isPresent() || head.lastBlock() == 0)) {

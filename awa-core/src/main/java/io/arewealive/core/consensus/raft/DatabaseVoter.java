@@ -5,21 +5,26 @@ import io.arewealive.node.NodeId;
 import java.util.Optional;
 
 /**
- * The database as a passive voter: this node performs its part of an election. Every write is conditional on the head that this node knows, so
- * outdated knowledge costs only time. At most one write is pending. docs/database-quorum.md has the rules.
+ * Represents the database as a passive voter. The database runs no AWA code, so this node makes the voter's decisions
+ * for it. Every write is conditional on the {@link LogHead} that this node knows, so an outdated head only causes a
+ * delay. At most one write is pending. The rules are in docs/database-quorum.md.
  *
- * <p>Each answer sets the {@link Contact}. A write with a certain result leads to {@code CURRENT}, and one without to {@code UNWRITABLE}, or to
- * {@code DOWN} if reads fail, too. A read leads to {@code CURRENT} or {@code DOWN}, except on a node that relies on its writes: there it can only
- * raise a doubt, or change between {@code UNWRITABLE} and {@code DOWN}.
+ * <p>Each response updates the {@link Contact}. A write with a known result sets {@code CURRENT}. A write with an
+ * unknown result sets {@code UNWRITABLE}, or {@code DOWN} if reads fail too. A read sets {@code CURRENT} or {@code
+ * DOWN}, except on the leader or during a write: there, a read can only cast doubt on the known head, or switch between
+ * {@code UNWRITABLE} and {@code DOWN}.
  */
 final class DatabaseVoter {
     private static final int MAX_TERM_STEP = 1_000;
 
-    /** What the latest requests have shown. */
+    /** The state of the database according to the latest reads and writes. */
     private enum Contact {
         /** The database answers, and nothing contradicts the known head. */
         CURRENT,
-        /** A read has returned another head. It may be older than the last write, so only the next write can tell. */
+        /**
+         * A read has returned a different head. The read may be older than the last write, so only the next write can
+         * tell whether the head has changed.
+         */
         DOUBTED,
         /** A read has failed. */
         UNREADABLE,
@@ -33,14 +38,17 @@ final class DatabaseVoter {
     private RaftInput.DatabaseUse use = RaftInput.DatabaseUse.NONE;
     private Optional<LogHead> head = Optional.empty();
 
-    /** The most up-to-date log that this node has seen there. The database may have gone back in time since. */
+    /**
+     * The most up-to-date log that this node has seen in the database. The database may since have been restored to an
+     * older state.
+     */
     private Optional<StoredLog> best = Optional.empty();
 
     private Optional<StoredLog> conflicting = Optional.empty();
     private Optional<LogWrite> pending = Optional.empty();
     private Contact contact = Contact.CURRENT;
 
-    /** Whether the head has shown that no leader uses the database. */
+    /** Whether the latest read has shown that no leader uses the database. */
     private boolean isAbandoned;
 
     private long ownedTerm;
@@ -61,7 +69,7 @@ final class DatabaseVoter {
         use = next;
     }
 
-    /** Returns the head; empty if it has to be read. */
+    /** Returns the last known head row of the database, or empty if the head must be read first. */
     Optional<LogHead> head() {
         return head;
     }
@@ -74,22 +82,28 @@ final class DatabaseVoter {
         return pending.isPresent();
     }
 
-    /** Returns whether both writes and reads fail. Only the reads are repeated then: a pool tests a connection only if it has been idle. */
+    /**
+     * Returns true if both writes and reads fail. Only reads are retried in this state, because a connection pool
+     * validates a connection only after it has been idle.
+     */
     boolean isDown() {
         return contact == Contact.DOWN;
     }
 
-    /** Returns whether the last request has failed. */
+    /** Returns true if the database is unwritable or down. */
     boolean isAway() {
         return contact == Contact.UNWRITABLE || contact == Contact.DOWN;
     }
 
-    /** Returns whether only a write can show that the database still has the known head. */
+    /** Returns true if a write is needed to confirm that the database still has the known head. */
     boolean isDoubted() {
         return contact != Contact.CURRENT;
     }
 
-    /** A read can be older than the last write, so a leader relies on its writes. */
+    /**
+     * Handles the result of reading the head. A leader that knows the head, or a node with a pending write, only
+     * compares the result with its known head, because a read can be older than the last write.
+     */
     void read(RaftInput.DatabaseRead read) {
 
         read.head()
@@ -152,12 +166,18 @@ final class DatabaseVoter {
         isAbandoned = false;
     }
 
-    /** Returns whether no leader uses the database, and the log of this node qualifies for its vote. */
+    /**
+     * Returns true if no leader uses the database, and this node's log is up to date enough to get the database's vote.
+     */
     boolean isVacant() {
         return isAbandoned && acceptsLog();
     }
 
-    /** Returns whether this node qualifies, and has just followed the latest leader. A partition then costs one change of the leader at most. */
+    /**
+     * Returns true if this node may take the database's vote from the latest leader: the node followed that leader
+     * within the last election timeout, and its log is up to date enough. With this restriction, a partition causes at
+     * most one leader change.
+     */
     boolean maySucceed() {
         return term() <= followedTerm && replica.now - followedAt < replica.timingNanos.electionMax() && acceptsLog();
     }
@@ -171,7 +191,7 @@ final class DatabaseVoter {
                 .isPresent();
     }
 
-    /** Returns whether there is no leader, and a loss of data in the database stands in the way of this node. */
+    /** Returns true if there is no leader, and data loss in the database prevents this node from being elected. */
     boolean hindersElection() {
         return isAbandoned
                 && (hasForgotten() || hasOtherHistory() || (lacksCommitted() && !isAhead(head.orElseThrow())));
@@ -186,7 +206,7 @@ final class DatabaseVoter {
                 .isPresent();
     }
 
-    /** This log could not be adopted. */
+    /** Records that this node could not adopt the given log, because it conflicts with committed entries. */
     void conflictsWith(StoredLog log) {
         conflicting = Optional.of(log);
     }
@@ -195,22 +215,26 @@ final class DatabaseVoter {
         return other.log().isAfter(other.epoch(), replica.log.lastIndex(), replica.log.lastTerm());
     }
 
-    /** Returns whether the database lacks entries that are committed. */
+    /** Returns true if the database lacks committed entries. */
     boolean isBehind() {
         return head.filter(known -> known.holdsLog() && known.log().lastIndex() >= replica.commit())
                 .isEmpty();
     }
 
     /**
-     * Returns whether the database has certainly gone back in time, and so may have forgotten its votes. For example, entry 7 was committed while the
-     * database alone decided, and its log now ends at entry 5.
+     * Returns true if the database has certainly lost data, as in a restore, and so may have forgotten its votes. For
+     * example, entry 7 was committed while the database alone was the quorum, but the database's log now ends at entry
+     * 5.
      */
     boolean hasForgotten() {
         return head.filter(LogHead::holdsLog).isEmpty()
                 || (isBehind() && replica.log.membershipAt(replica.commit()).isOpen());
     }
 
-    /** Returns whether this leader has continued a log without entries that are committed here. */
+    /**
+     * Returns true if the database shows that the given leader has continued a log that lacks entries committed on this
+     * node.
+     */
     boolean showsConflict(Optional<NodeId> leader) {
         return leader.isPresent()
                 && !replica.isLeader()
@@ -218,7 +242,10 @@ final class DatabaseVoter {
                 && head.flatMap(LogHead::owner).equals(leader);
     }
 
-    /** A restored database must not give out a term twice. Terms therefore follow the clock, or take random steps while they are ahead of it. */
+    /**
+     * Returns the term for this node's next campaign. A restored database must not vote twice in the same term, so
+     * terms are derived from the clock. While the terms are ahead of the clock, they increase by random steps.
+     */
     long nextTerm() {
         if (hasVotedAhead()) {
             return ownedTerm;
@@ -227,7 +254,7 @@ final class DatabaseVoter {
         return next <= use.minTerm() ? use.minTerm() : next + replica.random.nextInt(MAX_TERM_STEP);
     }
 
-    /** Returns whether the database has voted for this node in a term that it has yet to enter. */
+    /** Returns true if the database has voted for this node in a term that this node has not entered yet. */
     boolean hasVotedAhead() {
         return ownedTerm > replica.term() && ownedTerm == term() && acceptsLog();
     }

@@ -9,23 +9,25 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Leader election on this node.
+ * Runs leader elections on this node.
  *
  * <ol>
- *   <li>A voter starts a pre-vote when it has heard no leader for a random time between {@code electionMin} and {@code electionMax}, or a random
- *       {@code jitter} after its failure detector has lost the leader. If the leader's process has ended, the voter with the smallest id starts
- *       at once. It asks all voters whether they would vote for it, which changes no node's term (Raft thesis 9.6).
- *   <li>A voter agrees if it has lost the leader too and the candidate's log is at least as up to date as its own. If it loses the leader just
- *       after it has refused, it answers again.
- *   <li>A voter that agrees postpones its own pre-vote. If pre-votes cross, the node with the longer log or the smaller id continues. Otherwise
- *       both would vote for themselves, and the term would have no leader.
- *   <li>With a majority, the candidate enters the next term and requests votes. It counts its own vote once that is on disk; the others reply
- *       only when theirs is.
- *   <li>Rounds without a result follow at increasing intervals, up to the election timeout. Without a database in the quorum, late
- *       votes count until the candidate has entered another term.
+ *   <li>A voter starts a pre-vote when it has not heard from a leader for a random time between {@code electionMin} and
+ *       {@code electionMax}, or a random {@code jitter} after its failure detector has lost the leader. If the leader's
+ *       process has exited, the voter with the smallest id starts immediately. The candidate asks all voters whether
+ *       they would vote for it, which changes no node's term (Raft thesis 9.6).
+ *   <li>A voter grants the pre-vote if it has lost the leader too and the candidate's log is at least as up to date as
+ *       its own. If the voter loses the leader just after refusing, it replies again.
+ *   <li>A voter that grants a pre-vote postpones its own. If two pre-votes overlap, the node with the longer log or the
+ *       smaller id continues. Otherwise both nodes would vote for themselves, and the term would have no leader.
+ *   <li>With a majority of pre-votes, the candidate enters the next term and requests votes. It counts its own vote
+ *       once that vote is on disk, and the other voters reply only when their votes are on disk.
+ *   <li>Failed rounds are retried at increasing intervals, up to the election timeout. Without a database in the
+ *       quorum, late votes count until the candidate has entered another term.
  * </ol>
  *
- * <p>A node votes even if it does not know itself as a voter: the change that makes it one may not have reached it yet.
+ * <p>A node votes even if it does not know that it is a voter, because the membership change that made it a voter may
+ * not have reached it yet.
  */
 final class Election {
 
@@ -34,24 +36,29 @@ final class Election {
     private final Replica replica;
     private final Set<NodeId> granted = new HashSet<>();
 
-    /** The votes of this node's campaign in the current term, if only pre-votes have followed it; otherwise empty. */
+    /**
+     * The votes that this node collected as a candidate in the current term before it went back to pre-voting. Late
+     * votes are added, and can still win the term. Empty if there was no such campaign.
+     */
     private final Set<NodeId> earlierVotes = new HashSet<>();
 
-    /** The pre-votes of voters that this node has refused since it last heard its leader. */
+    /** The pre-vote requests from voters that this node has refused since it last heard from its leader. */
     private final Map<NodeId, RaftMessage.PreVote> refused = new TreeMap<>();
 
     private long deadline;
-    /** Whether the failure detector has set the deadline. Messages from the leader do not extend it then. */
+    /**
+     * Whether the failure detector has moved the deadline forward. If so, messages from the leader do not extend it.
+     */
     private boolean accelerated;
-    /** Whether this node has agreed to a pre-vote since it last heard a leader. */
+    /** Whether this node has granted another node's pre-vote since it last heard from a leader. */
     private boolean hasRival;
 
-    /** The number of rounds since a leader was last heard. */
+    /** The number of election rounds since this node last heard from a leader. */
     private int rounds;
 
     private long attempt;
     private long roundStart;
-    /** Whether this node does not campaign for now. */
+    /** Whether campaigning is suspended because this node is temporarily ineligible to lead. */
     private boolean suspended;
 
     private List<NodeId> reachable = List.of();
@@ -59,7 +66,7 @@ final class Election {
 
     /** Whether the current campaign also asks for the vote of the database. */
     private boolean asksDatabase;
-    /** Until when the candidate that has the vote of this node is expected to win. */
+    /** The time by which the candidate that this node voted for is expected to have won. */
     private long winnerDeadline;
 
     Election(Replica replica) {
@@ -68,7 +75,9 @@ final class Election {
         deadline = firstDeadline(replica);
     }
 
-    /** The only voter has no leader to wait for. */
+    /**
+     * Returns the first election deadline. A sole voter campaigns immediately, because it has no leader to wait for.
+     */
     private static long firstDeadline(Replica replica) {
         boolean alone = replica.membership().equals(Membership.of(Set.of(replica.self)));
         return replica.now + (alone ? 0 : replica.timingNanos.election(replica.random));
@@ -78,7 +87,7 @@ final class Election {
         return replica.mayLead() && !replica.isLeader() && !suspended ? deadline : TimingNanos.NEVER;
     }
 
-    /** Sets whether this node refrains from campaigning for now. */
+    /** Suspends or resumes campaigning. */
     void setSuspended(boolean suspend) {
         if (suspended != suspend) {
             suspended = suspend;
@@ -92,7 +101,10 @@ final class Election {
         return rounds > 2;
     }
 
-    /** Returns whether this node has just voted for another one, which a later term would unseat. */
+    /**
+     * Returns true if this node has just voted for another node that is not suspected. Entering a later term now would
+     * depose that node.
+     */
     boolean awaitsWinner() {
         return replica.now < winnerDeadline
                 && replica.vote()
@@ -104,7 +116,7 @@ final class Election {
         reachable = nodes;
     }
 
-    /** This node has become the leader. */
+    /** Records that this node has become the leader. */
     void won() {
         rounds = 0;
     }
@@ -126,7 +138,7 @@ final class Election {
         }
     }
 
-    /** Handles a report of the failure detector that the leader was lost or found again. */
+    /** Handles a report from the failure detector that it has lost the leader or found it again. */
     void leaderSuspected(boolean lost) {
         if (lost && replica.role == RaftRole.FOLLOWER) {
             accelerated = true;
@@ -139,7 +151,10 @@ final class Election {
         }
     }
 
-    /** Handles the end of the suspected leader's process. It will not be found again, so only rivals are a reason to wait. */
+    /**
+     * Handles the exit of the suspected leader's process. That leader cannot return, so the first remaining voter in id
+     * order starts an election immediately, unless it knows of a rival candidate.
+     */
     void leaderEnded() {
         boolean isFirst = replica.membership()
                 .allVoters()
@@ -161,15 +176,18 @@ final class Election {
         }
     }
 
-    /** Returns whether replies of this step have completed the round. They may have waited for a busy loop until its end. */
+    /**
+     * Returns true if the replies received so far win the current round. Such a round must not time out: a busy event
+     * loop may process the replies only after the round's deadline.
+     */
     private boolean isRoundWon() {
         return (replica.role == RaftRole.PRE_CANDIDATE || replica.role == RaftRole.CANDIDATE)
                 && replica.deciders().hasQuorum(granted::contains);
     }
 
     /**
-     * Returns whether this node has not counted its vote for itself yet. Vote requests are not sent before that, so another round would only waste a
-     * term.
+     * Returns true if this candidate is still writing its own vote to disk, or is writing to the database. Vote
+     * requests are not sent until its own vote is on disk, so starting another round would only waste a term.
      */
     private boolean isWriting() {
         return replica.role == RaftRole.CANDIDATE && (!granted.contains(replica.self) || replica.database.isWriting());
@@ -187,14 +205,15 @@ final class Election {
         }
     }
 
-    /** Continues the election after granted pre-votes, votes or completed writes. Returns whether it is won. */
+    /** Continues the election after granted pre-votes, votes or completed writes. Returns true if this node has won. */
     boolean advance() {
         if (replica.role == RaftRole.PRE_CANDIDATE && hasMajority()) {
             preVoteWon();
         }
         if (replica.role == RaftRole.CANDIDATE && replica.journal.isHardStateDurable()) {
             if (granted.add(replica.self)) {
-                deadline += replica.now - roundStart; // the vote requests are sent only now
+                // Extend the deadline, because the vote requests are sent only now.
+                deadline += replica.now - roundStart;
             }
             if (asksDatabase) {
                 replica.database.requestVote(replica.term());
@@ -204,7 +223,10 @@ final class Election {
         return false;
     }
 
-    /** A node that needs the database asks it first. Had it entered a term and lost, that term would later unseat the winner. */
+    /**
+     * Starts the campaign after a successful pre-vote. A node that needs the database's vote requests it before
+     * entering the new term. If the node entered the term first and then lost, its term would later depose the winner.
+     */
     private void preVoteWon() {
         if (replica.database.hasVotedAhead() || replica.deciders().hasQuorum(granted::contains)) {
             campaign(false);
@@ -225,7 +247,10 @@ final class Election {
         }
     }
 
-    /** Leaves the next term to a rival. This affects one round only, because the rival may be unable to reach a majority. */
+    /**
+     * Lets a rival candidate go first by postponing or abandoning this node's own pre-vote. This affects only one
+     * round, because the rival may be unable to reach a majority.
+     */
     private void giveWay(NodeId rival, RaftMessage.PreVote message) {
         hasRival = true;
         deadline = Math.max(deadline, replica.now + replica.timingNanos.jitterMax());
@@ -243,7 +268,10 @@ final class Election {
         }
     }
 
-    /** Returns whether to ignore a vote request and its term: there is a live leader that did not ask for this election. */
+    /**
+     * Returns true if a vote request and its term must be ignored, because there is a live leader that did not ask for
+     * this election.
+     */
     boolean ignores(RaftMessage.Vote message) {
         return message.term() > replica.term() && !message.transfer() && hasLeader();
     }
@@ -270,7 +298,11 @@ final class Election {
         }
     }
 
-    /** A pre-vote promises nothing, so a majority still wins the term. The database may have been asked for a later one. */
+    /**
+     * Becomes a candidate again if late votes complete a quorum for the current term. This is safe because the
+     * pre-votes since then promised nothing. It is skipped with a database in the quorum, because the database may have
+     * been asked to vote in a later term.
+     */
     private void resumeCampaign() {
         if (!replica.membership().usesDatabase() && replica.deciders().hasQuorum(earlierVotes::contains)) {
             replica.role = RaftRole.CANDIDATE;
@@ -295,7 +327,10 @@ final class Election {
                 : replica.database.hasVotedAhead() || wouldDatabaseVote();
     }
 
-    /** Half of the voters need not wait until the database shows that their leader is gone. */
+    /**
+     * Returns true if this node can expect the database's vote. Normally the database must first show that the leader
+     * is gone. This node need not wait for that if at least half of the voters support it.
+     */
     private boolean wouldDatabaseVote() {
         Set<NodeId> voters = replica.membership().voters();
         boolean isAgreed = 2 * voters.stream().filter(granted::contains).count() >= voters.size();
@@ -304,7 +339,11 @@ final class Election {
                 && replica.membership().allVoters().filter(this::mayKnowMore).allMatch(granted::contains);
     }
 
-    /** The database may have lost commits unnoticed. A voter with a longer log therefore goes first, unless it fails to become the leader. */
+    /**
+     * Returns true if this node needs the voter's consent before it uses the database's vote. The database may have
+     * lost commits without anyone noticing, so a voter with a longer log goes first, unless that voter fails to become
+     * the leader in time.
+     */
     private boolean mayKnowMore(NodeId voter) {
         boolean mayAnswer =
                 !replica.suspects.contains(voter) && (reachable.contains(voter) || replica.database.isBehind());
@@ -343,7 +382,7 @@ final class Election {
         deadline = replica.now + timeoutNanos();
     }
 
-    /** Returns the timeout of this round. */
+    /** Returns the timeout of the current round, which grows exponentially up to the election timeout. */
     private long timeoutNanos() {
         long backoff = replica.timingNanos.jitter(replica.random) << Math.min(rounds, MAX_DOUBLINGS);
         return Math.min(backoff, replica.timingNanos.election(replica.random));

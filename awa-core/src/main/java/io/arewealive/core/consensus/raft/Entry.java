@@ -5,9 +5,10 @@ import io.arewealive.core.base.wire.Bytes;
 /**
  * An entry of the replicated log.
  *
- * @param index from 1, without gaps
+ * @param index the position in the log; indexes start at 1 and have no gaps
  * @param term the term of the leader that created the entry
- * @param payload the command for {@link Kind#COMMAND}, an encoded {@code Membership} for {@link Kind#MEMBERSHIP}, otherwise empty
+ * @param payload the command for {@link Kind#COMMAND}, an encoded {@code Membership} for {@link Kind#MEMBERSHIP},
+ *     otherwise empty
  */
 public record Entry(long index, long term, Kind kind, Bytes payload) {
 

@@ -7,15 +7,15 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The part of the log in memory: the entries after some index, the newest durable snapshot, and the memberships in effect. Has no knowledge of
- * disks and majorities.
+ * The in-memory part of the log: the entries after a base index, the metadata of the newest durable snapshot, and the
+ * memberships in effect. This class knows nothing about disks or quorums.
  */
 final class EntryLog {
 
     private record IndexedMembership(long index, Membership membership) {}
 
     private final ArrayList<Entry> entries = new ArrayList<>();
-    /** In ascending order; the first one is in effect at {@code baseIndex}. */
+    /** The memberships in ascending index order. The first one is in effect at {@code baseIndex}. */
     private final ArrayDeque<IndexedMembership> memberships = new ArrayDeque<>();
 
     private static final long MAX_RETAINED_BYTES = 8 << 20;
@@ -25,7 +25,10 @@ final class EntryLog {
     private long baseTerm;
     private Slice lastSlice = Slice.NONE;
 
-    /** The entries returned last: the disk, all followers and most observers request the same ones. */
+    /**
+     * A cached result of {@code slice}. The disk writer, all followers and most observers request the same range of
+     * entries.
+     */
     private record Slice(long from, long to, long bytes, List<Entry> entries) {
         private static final Slice NONE = new Slice(0, -1, 0, List.of());
 
@@ -76,12 +79,15 @@ final class EntryLog {
         return termAt(index) == term;
     }
 
-    /** Returns whether a log with this end is at least as up to date as this one (Raft paper, 5.4.1). */
+    /**
+     * Returns true if a log with the given last index and term is at least as up to date as this log (Raft paper,
+     * 5.4.1).
+     */
     boolean isCoveredBy(long otherLastIndex, long otherLastTerm) {
         return otherLastTerm > lastTerm() || (otherLastTerm == lastTerm() && otherLastIndex >= lastIndex());
     }
 
-    /** Returns the membership in effect: that of the last membership entry, committed or not. */
+    /** Returns the membership in effect, which is the last membership entry in the log, whether committed or not. */
     Membership membership() {
         return memberships.getLast().membership();
     }
@@ -130,7 +136,10 @@ final class EntryLog {
         forgetSlice();
     }
 
-    /** Returns entries of a range, both ends included: as many as the limits allow, but at least one. */
+    /**
+     * Returns the entries from {@code from} to {@code to} inclusive, or as many of them as the size limits allow, but
+     * at least one.
+     */
     List<Entry> slice(long from, long to, int maxBytes) {
         if (from > to) {
             return List.of();
@@ -154,10 +163,11 @@ final class EntryLog {
     }
 
     /**
-     * Removes entries that a durable snapshot of this node contains. The last {@code keep} entries before the snapshot remain for nodes that lag
-     * slightly, up to {@link #MAX_RETAINED_BYTES}.
+     * Removes the entries that a durable snapshot of this node contains. The last {@code keep} entries before the
+     * snapshot remain for nodes that lag slightly, up to {@link #MAX_RETAINED_BYTES}.
      *
-     * @param neededAfter later entries remain for the database, but not beyond a second snapshot
+     * @param neededAfter the entries after this index remain for the database, unless this index is older than the
+     *     previous snapshot
      */
     void compact(SnapshotMeta meta, long keep, long neededAfter) {
         long limit = neededAfter >= snapshot.index() ? neededAfter : Long.MAX_VALUE;
@@ -179,7 +189,10 @@ final class EntryLog {
         forgetSlice();
     }
 
-    /** Replaces the log up to the index of a received snapshot. Later entries remain only if they are consistent with it. */
+    /**
+     * Replaces the log up to the index of a received snapshot. Later entries remain only if they are consistent with
+     * the snapshot ({@code keepTail}).
+     */
     void install(SnapshotMeta meta, boolean keepTail) {
         if (keepTail) {
             entries.subList(0, Math.toIntExact(meta.index() - baseIndex)).clear();

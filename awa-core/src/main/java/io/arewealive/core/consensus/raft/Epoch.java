@@ -3,11 +3,11 @@ package io.arewealive.core.consensus.raft;
 import java.util.UUID;
 
 /**
- * The epoch of a cluster's log. A new one begins when an operator recovers a surviving node without a quorum. Logs of different epochs are never
- * compared or merged, so the voters of the previous epoch cannot outvote the survivor.
+ * The epoch of a cluster's log. A new epoch begins when a surviving node is recovered without a quorum. Logs of
+ * different epochs are never compared or merged, so the voters of the previous epoch cannot outvote the survivor.
  *
- * @param number from 1; a higher number takes precedence
- * @param origin distinguishes epochs of the same number, begun by two survivors without knowledge of each other
+ * @param number starts at 1; a higher number takes precedence
+ * @param origin distinguishes epochs with the same number, which two survivors began without knowing of each other
  */
 public record Epoch(long number, UUID origin) {
 
@@ -31,7 +31,7 @@ public record Epoch(long number, UUID origin) {
         return number > other.number;
     }
 
-    /** Returns whether both epochs have the same number but different logs. */
+    /** Returns true if both epochs have the same number but different origins, and therefore different logs. */
     public boolean isRivalOf(Epoch other) {
         return number == other.number && !origin.equals(other.origin);
     }

@@ -3,14 +3,15 @@ package io.arewealive.core.consensus.raft;
 import io.arewealive.node.NodeId;
 
 /**
- * Accepts the leader's entries and replies. A reply to entries waits until they are on disk; a reply to a heartbeat does not, and contains the
- * position that is on disk by then.
+ * The follower side of log replication: accepts the leader's entries and replies to them. A reply to entries waits
+ * until they are on disk. A reply to a heartbeat is sent immediately, and reports the position that is on disk at that
+ * time.
  */
 final class Follower {
 
     private final Replica replica;
     private long term;
-    /** Up to this index, the log is known to equal that of the leader of {@code term}. */
+    /** The index up to which this node's log is known to match the log of the leader of {@code term}. */
     private long matchedIndex;
 
     private long round;

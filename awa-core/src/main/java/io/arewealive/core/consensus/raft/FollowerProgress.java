@@ -4,11 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 
 /**
- * The progress of one voter's log as known to the leader, and the messages in transit to it.
+ * The leader's view of one voter's log, and of the messages in transit to that voter.
  *
- * <p>Until the point where the two logs diverge is known, the leader probes for it with one append message at a time. After that, append messages
- * follow each other without waiting, until one is refused. If the leader's log no longer contains the entries that the voter needs, a snapshot is
- * sent first.
+ * <p>Until the leader knows where the two logs diverge, it probes with one append message at a time. After that, it
+ * pipelines append messages until one is refused. If the leader's log no longer contains the entries that the voter
+ * needs, the leader sends a snapshot first.
  */
 final class FollowerProgress {
 
@@ -30,7 +30,7 @@ final class FollowerProgress {
         this.lastResponseNanos = now;
     }
 
-    /** Returns the index up to which the voter's log is known to equal the leader's and to be on its disk. */
+    /** Returns the index up to which the voter is known to have the leader's log on disk. */
     long matched() {
         return matched;
     }
@@ -45,7 +45,7 @@ final class FollowerProgress {
         return lastResponseNanos;
     }
 
-    /** Returns the highest round that the voter has replied to. */
+    /** Returns the highest heartbeat round that the voter has replied to. */
     long round() {
         return round;
     }
@@ -63,7 +63,7 @@ final class FollowerProgress {
         }
     }
 
-    /** Returns whether the round or commit index has not been sent yet, and records both as sent. */
+    /** Records the heartbeat round and commit index as sent. Returns true if either had not been sent yet. */
     boolean updateSent(long newRound, long newCommit) {
         boolean isChanged = newRound > sentRound || newCommit > sentCommit;
         sentRound = newRound;
@@ -100,7 +100,10 @@ final class FollowerProgress {
         }
     }
 
-    /** Returns the offset of the next part of the snapshot to send; -1 while a part is in transit. Starts from the beginning with a new snapshot. */
+    /**
+     * Returns the offset of the next snapshot chunk to send, or -1 while a chunk is in transit. Restarts at offset 0 if
+     * the snapshot has changed.
+     */
     long nextChunk(SnapshotMeta newest) {
         if (!snapshot.equals(Optional.of(newest))) {
             snapshot = Optional.of(newest);
@@ -125,7 +128,7 @@ final class FollowerProgress {
         }
     }
 
-    /** Allows a probe or a part of a snapshot to be sent again, because the previous one may be lost. */
+    /** Allows a probe or a snapshot chunk to be sent again, because the previous one may have been lost. */
     void heartbeat() {
         probeSent = false;
         chunkSent = false;

@@ -11,6 +11,6 @@ import java.util.Optional;
  */
 public record HardState(long term, Optional<NodeId> vote) {
 
-    /** Before the first term. */
+    /** The state before the first term. */
     public static final HardState INITIAL = new HardState(0, Optional.empty());
 }

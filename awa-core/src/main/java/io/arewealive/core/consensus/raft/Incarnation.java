@@ -3,9 +3,10 @@ package io.arewealive.core.consensus.raft;
 import java.util.OptionalInt;
 
 /**
- * The number of a node's start. The upper half is the count of starts, the lower half contains 32 random bits. An older copy of a data directory
- * continues counting from when it was made, so its next start may have a count that other nodes know already; the random bits distinguish the
- * two. In earlier versions, the number is the count alone.
+ * Builds and decodes incarnation numbers, which identify one startup of a node. The upper 32 bits count the startups,
+ * and the lower 32 bits are random. An older copy of a data directory continues counting from the time it was made, so
+ * its next startup may have a count that other nodes already know; the random bits distinguish the two startups. In
+ * earlier versions, the number is the count alone.
  */
 public final class Incarnation {
 
@@ -13,17 +14,17 @@ public final class Incarnation {
 
     private Incarnation() {}
 
-    /** Combines a count of starts and random bits. */
+    /** Combines a startup count and random bits into an incarnation number. */
     public static long of(long count, int mark) {
         return count << MARK_BITS | Integer.toUnsignedLong(mark);
     }
 
-    /** Returns the number of the start after {@code last}. */
+    /** Returns the incarnation number that follows {@code last}. */
     public static long next(long last, int mark) {
         return of(count(last) + 1, mark);
     }
 
-    /** Returns the count of starts, including this one. */
+    /** Returns the number of startups, including this one. */
     public static long count(long incarnation) {
         long count = incarnation >>> MARK_BITS;
         return count > 0 ? count : incarnation;

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The starts of a node that its data directory remembers, newest first (see {@link Incarnation}). A copy of the directory contains the starts
- * before it was made and its own later ones; however often it is started, it does not know the starts of the original node since then.
+ * The startups of a node that its data directory has recorded, as {@link Incarnation} numbers, newest first. A copy of
+ * the directory knows the startups before it was made and its own later startups. It never learns the later startups of
+ * the original node, however often it is started.
  */
 public record IncarnationHistory(List<Long> numbers) {
 
-    /** The maximum number of starts remembered. */
+    /** The maximum number of startups recorded. */
     public static final int MAX_STARTS = 100;
 
     /** The history of a node that was never started. */
@@ -20,24 +21,27 @@ public record IncarnationHistory(List<Long> numbers) {
         numbers = List.copyOf(numbers);
     }
 
-    /** Returns a history that contains only this start. */
+    /** Returns a history that contains only this incarnation. */
     public static IncarnationHistory of(long incarnation) {
         return new IncarnationHistory(List.of(incarnation));
     }
 
-    /** Returns the newest start; 0 if there is none. */
+    /** Returns the newest incarnation, or 0 if there is none. */
     public long last() {
         return numbers.isEmpty() ? 0 : numbers.get(0);
     }
 
-    /** Returns this history with a new start. */
+    /** Returns a copy of this history with one more startup. */
     public IncarnationHistory next(int mark) {
         List<Long> next = new ArrayList<>(numbers);
         next.add(0, Incarnation.next(last(), mark));
         return new IncarnationHistory(next.subList(0, Math.min(next.size(), MAX_STARTS)));
     }
 
-    /** Returns whether this history contradicts a known start of the node. A start that is older than the history does not contradict it. */
+    /**
+     * Returns true if the node is known to have had an incarnation that this history should contain but does not. An
+     * incarnation that is older than the whole history is no contradiction.
+     */
     public boolean contradicts(long incarnation) {
         long count = Incarnation.count(incarnation);
         return count >= Incarnation.count(last())

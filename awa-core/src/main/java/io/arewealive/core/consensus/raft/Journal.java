@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Tracks which part of this node's state is on disk and what still has to be written. All changes of a step are written with one {@code Persist}.
- * An index counts as durable only when its write was confirmed and the entry has not been removed since.
+ * Tracks which part of this node's state is on disk and which part still has to be written. All changes of a step are
+ * written with one {@code Persist}. An index counts as durable only if its write was confirmed and the entry has not
+ * been removed since.
  */
 final class Journal {
 
@@ -88,7 +89,7 @@ final class Journal {
         }
     }
 
-    /** Writes the commit index alone, if it is newer than on disk and no write is pending. */
+    /** Writes only the commit index, if it is higher than the one on disk and no write is pending. */
     void flushCommit(long commit) {
         if (isIdle() && Math.min(commit, durable) > commitHint) {
             write(commit, List.of());
@@ -107,7 +108,7 @@ final class Journal {
         }
     }
 
-    /** Writes a received snapshot after all previous changes. Returns the number of the write. */
+    /** Writes a received snapshot after all previous changes. Returns the sequence number of the write. */
     long snapshot(SnapshotMeta meta, Bytes data, boolean dropWholeLog, long commit) {
         flush(commit);
         if (dropWholeLog) {

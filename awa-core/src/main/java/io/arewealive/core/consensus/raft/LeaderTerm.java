@@ -14,16 +14,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one term in which this node is the leader: accepts proposals, counts their replicas and changes the voters. It is discarded when
- * the leadership ends, so no state of a previous term can remain. A removed voter is informed of its removal before the leader stops sending to
- * it; otherwise it would wait for a leader that no longer contacts it.
+ * The state of one term in which this node is the leader. It accepts proposals, tracks their replication and changes
+ * the voters. The object is discarded when the node steps down, so no state carries over to a later term.
+ *
+ * <p>The leader tells a removed voter of its removal before it stops sending to that voter. Otherwise the voter would
+ * wait for a leader that no longer contacts it.
  */
 final class LeaderTerm {
 
-    /** Transfers attempted before a leader that is being removed completes the change of voters itself. */
+    /**
+     * How many leadership transfers a leader that is being removed attempts before it completes the voter change
+     * itself.
+     */
     private static final int MAX_TRANSFERS = 3;
 
-    /** After this many heartbeats without a reply, the database stands in for a voter. */
+    /** After this many heartbeat intervals without a reply from a voter, the leader relies on the database instead. */
     private static final int SILENT_HEARTBEATS = 3;
 
     private final Replica replica;
@@ -69,7 +74,7 @@ final class LeaderTerm {
                 database.matched() > 0, !database.isAwaited(), isNeeded, false, silent, replica.database.silence());
     }
 
-    /** Returns whether the voters that answer are no quorum without the database. */
+    /** Returns true if the responsive voters are not a quorum without the database. */
     private boolean needsDatabase() {
         if (!replica.membership().usesDatabase()) {
             return false;
@@ -81,7 +86,10 @@ final class LeaderTerm {
                         && lastResponseNanos(voter) >= oldest);
     }
 
-    /** Returns whether a reply of a voter can lead to more than the knowledge that it is alive. */
+    /**
+     * Returns true if the leader is waiting for replies from voters in order to make progress, and not just as a sign
+     * of life.
+     */
     boolean awaitsReplies() {
         for (FollowerProgress follower : followers.values()) {
             if (follower.matched() < replica.log.lastIndex()) {
@@ -184,12 +192,12 @@ final class LeaderTerm {
         }
     }
 
-    /** Returns whether a quorum has replied within the longest election timeout. Otherwise, this node must give up its leadership. */
+    /** Returns true if a quorum has replied within the longest election timeout. Otherwise this node must step down. */
     boolean hasQuorum() {
         return quorumAge() <= replica.timingNanos.electionMax();
     }
 
-    /** Returns how long ago a quorum was last heard. */
+    /** Returns how long ago this leader last heard from a quorum, in nanoseconds. */
     long quorumAge() {
         return replica.now - Majority.reached(replica.deciders(), this::lastResponseNanos);
     }
@@ -209,7 +217,7 @@ final class LeaderTerm {
         finishChange();
     }
 
-    /** Returns whether this leader has to stop because the committed voters do not include it. */
+    /** Returns true if this leader must step down because the committed membership does not include it. */
     boolean isOver() {
         return isCommitted() && !replica.isVoter() && !replica.mayTakeOver();
     }
@@ -228,12 +236,12 @@ final class LeaderTerm {
         transfer.pendingTarget().filter(this::hasWholeLog).ifPresent(this::requestCampaign);
     }
 
-    /** Ends the term and drops pending reads. */
+    /** Drops the pending reads when this leader steps down. */
     void end(RaftEffect.Dropped.Reason reason) {
         reads.drop(reason, replica.leader);
     }
 
-    /** Transfers the leadership to the voter that has the most of the log. */
+    /** Transfers the leadership to the voter with the most up-to-date log. */
     void transferToMostCaughtUp() {
         mostCaughtUp().ifPresent(this::requestCampaign);
     }
@@ -263,7 +271,10 @@ final class LeaderTerm {
         return replica.log.membershipIndex() <= replica.commit();
     }
 
-    /** A change that begins to rely on the database would stop all writes if that did not answer. */
+    /**
+     * Returns true if the requested voter change can be made now. A change that increases the reliance on the database
+     * requires a ready database, because an unresponsive database would block all writes.
+     */
     private boolean isPossible(RaftInput.ChangeVoters change, Membership old) {
         Set<NodeId> voters = change.voters();
         boolean reliesMore = change.rule() == QuorumRule.DATABASE
@@ -300,7 +311,8 @@ final class LeaderTerm {
             return;
         }
         Optional<NodeId> successor = mostCaughtUp();
-        // No other node can be elected while this one alone stands for a pair.
+        // Skip the transfer if this leader is still needed. For example, no other node can be elected while this node
+        // decides without the other voter of a pair.
         boolean isNeeded = membership.voters().contains(replica.self)
                 || !replica.deciders().equals(membership)
                 || membership.usesDatabase();

@@ -3,22 +3,26 @@ package io.arewealive.core.consensus.raft;
 import io.arewealive.core.base.wire.Bytes;
 import java.util.List;
 
-/** An immutable part of the log in the database. Each block names its predecessor, so that one that was never linked is never read. */
+/**
+ * An immutable part of the log that is stored in the database. Each block refers to its predecessor, so a block that
+ * was never linked into the chain is never read.
+ */
 public sealed interface LogBlock {
     Key previous();
 
     /**
-     * The name of a block.
+     * The key of a block.
      *
-     * @param number greater than that of all blocks that were linked before
-     * @param revision that of the write, which separates the blocks of two nodes that write at once
+     * @param number greater than the numbers of all blocks that were linked before
+     * @param revision the revision of the write that created the block; it keeps the blocks of two concurrent writers
+     *     apart
      */
     record Key(long number, long revision) {
-        /** The predecessor of a first block. */
+        /** The key that the first block of a chain has as its predecessor. */
         public static final Key NONE = new Key(0, 0);
     }
 
-    /** The entries that follow the one with this index and term. */
+    /** A block with the entries that follow the entry at {@code prevIndex} and {@code prevTerm}. */
     record Entries(Key previous, long prevIndex, long prevTerm, List<Entry> entries) implements LogBlock {
         /** Copies the list. */
         public Entries {
@@ -48,6 +52,6 @@ public sealed interface LogBlock {
         }
     }
 
-    /** The bytes of a snapshot from an offset. */
+    /** A block with the bytes of a snapshot, starting at {@code offset}. */
     record SnapshotPart(Key previous, SnapshotMeta meta, int offset, Bytes data) implements LogBlock {}
 }

@@ -9,24 +9,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the next write to the database. Without further calls, it only takes the vote of a term. */
+/**
+ * Builds the next write to the database. A draft to which nothing is added only takes the database's vote for a term.
+ */
 final class LogDraft {
-    /** In Base64, a head with this many bytes of entries still fits into a page of PostgreSQL without compression. */
+    /**
+     * The maximum size of the tail, which holds the latest entries inside the head row. In Base64, a head with a tail
+     * of this size still fits into a PostgreSQL page without compression.
+     */
     private static final int MAX_TAIL_BYTES = 1_200;
 
-    /** For heartbeats and keep-alives. PostgreSQL keeps a row of up to a tenth of a page in its place, and logs a larger one whole whenever it moves. */
+    /**
+     * The maximum tail size for writes without new entries, such as heartbeats and keep-alives. PostgreSQL keeps a row
+     * of up to a tenth of a page in place, but writes a larger row to its WAL in full whenever the row moves.
+     */
     private static final int MAX_IDLE_TAIL_BYTES = 340;
 
-    /** Each instance decompresses the tail whenever it reads the table. */
+    /**
+     * The maximum uncompressed size of the tail. It is limited because each instance decompresses the tail whenever it
+     * reads the table.
+     */
     private static final int MAX_TAIL_CONTENT = 32 << 10;
 
-    /** Larger batches are left to the thread that writes blocks. */
+    /**
+     * The largest batch that is compressed into the tail. A larger batch goes into a block, which leaves the work to
+     * the thread that writes blocks.
+     */
     private static final int MAX_COMPRESSED_BATCH = 4 << 10;
 
-    /** An entry usually resembles one of this many before it. */
+    /**
+     * The number of preceding entries that serve as the compression dictionary. A new entry usually resembles one of
+     * them.
+     */
     private static final int RECENT_ENTRIES = 12;
 
-    /** Numbers of blocks follow the term, so that they also increase if the head has been lost. */
+    /**
+     * The block numbers of a term start at the term shifted left by this many bits, so that they keep increasing even
+     * if the head row is lost.
+     */
     private static final int BLOCKS_PER_TERM_BITS = 10;
 
     private final Replica replica;
@@ -43,7 +63,7 @@ final class LogDraft {
         revision = LogHead.newRevision(replica.random);
         lastBlock = Math.max(head.lastBlock(), replica.term() << BLOCKS_PER_TERM_BITS);
         log = head.log();
-        // A log keeps its format, so that the version that created it can be deployed again.
+        // Keep the format of an existing log, so that a rollback to the version that created it stays possible.
         compresses =
                 log.hasContent() ? log.isCompressed() : replica.database.use().mayCompress();
     }
@@ -58,7 +78,7 @@ final class LogDraft {
         return key;
     }
 
-    /** Appends the next batch of the entries of this node. */
+    /** Appends the next batch of this node's entries to the draft. */
     void append() {
         List<Entry> batch = replica.log.slice(lastIndex() + 1, replica.log.lastIndex(), replica.timing.maxBatchBytes());
         List<Entry> entries = new ArrayList<>(log.tail().entries());
@@ -105,7 +125,7 @@ final class LogDraft {
         return out.toBytes();
     }
 
-    /** Drops the whole content. The log then ends at this committed entry. */
+    /** Removes the snapshot and all entries. The log then only records that it ends at the given committed index. */
     void clear(long index) {
         log = StoredLog.withoutContent(head.epoch(), index, replica.log.termAt(index), lastBlock + 1);
     }

@@ -2,11 +2,15 @@ package io.arewealive.core.consensus.raft;
 
 import java.util.Map;
 
-/** Inserts blocks, and then replaces the head if it still has the expected revision. A repetition has the same result. */
+/**
+ * A write to the database: inserts blocks, and then replaces the head row if it still has the expected revision. The
+ * write is idempotent.
+ */
 public record LogWrite(long expectedRevision, LogHead head, Map<LogBlock.Key, LogBlock> blocks) {
     /**
-     * Returns a request that writes nothing. It counts as applied if the database has this head, and no instance but its owner is registered: another one
-     * needs writes to see that there is a leader.
+     * Returns a request that only checks the head and writes nothing. The check counts as applied if the database has
+     * this head and the head's owner is the only registered instance. Any other instance needs real writes to see that
+     * there is a leader.
      */
     public static LogWrite checkOf(LogHead head) {
         return new LogWrite(head.revision(), head, Map.of());
@@ -20,10 +24,10 @@ public record LogWrite(long expectedRevision, LogHead head, Map<LogBlock.Key, Lo
     public enum Result {
         APPLIED,
 
-        /** The head has another revision. */
+        /** The write was rejected because the head has a different revision. */
         CONFLICT,
 
-        /** The write may have been applied, or may still be. */
+        /** The write may have been applied, or may still be applied later. */
         UNKNOWN
     }
 }

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** Counts quorums by the {@link QuorumRule}; during a change of voters, in both sets. An empty set has no majority. */
+/**
+ * Evaluates quorums according to the {@link QuorumRule}. During a voter change, both the old and the new voters must
+ * have a quorum. An empty set of voters has no quorum.
+ */
 final class Majority {
 
     private Majority() {}

@@ -10,15 +10,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The voters. While {@code outgoing} is not empty, the change of voters is joint: a decision needs a quorum of both sets (Raft thesis 4.3).
+ * The voters of the cluster and their quorum rule. While {@code outgoing} is not empty, a voter change is in its joint
+ * phase: a decision needs a quorum of both sets (Raft thesis 4.3).
  *
- * @param voters the voters; during a change, the new ones
+ * @param voters the voters; during a change, the new voters
  * @param outgoing during a change, the previous voters; otherwise empty
  */
 public record Membership(
         SortedSet<NodeId> voters, SortedSet<NodeId> outgoing, QuorumRule rule, QuorumRule outgoingRule) {
 
-    /** Stands for the database wherever the members of a quorum are counted. */
+    /** The pseudo node id that represents the database when the members of a quorum are counted. */
     public static final NodeId DATABASE = new NodeId(new UUID(-1, 0));
 
     /** Copies the sets. */
@@ -48,7 +49,7 @@ public record Membership(
         return new Membership(new TreeSet<>(voters), new TreeSet<>(), rule, rule);
     }
 
-    /** Returns whether either set has this rule. */
+    /** Returns true if the new or the outgoing voters use this quorum rule. */
     public boolean has(QuorumRule wanted) {
         return rule == wanted || outgoingRule == wanted;
     }
@@ -58,22 +59,25 @@ public record Membership(
         return has(QuorumRule.DATABASE) || has(QuorumRule.WHEEL);
     }
 
-    /** Returns whether the database alone decides, so that any node may become the leader. */
+    /** Returns true if the database alone is the quorum, so that any node may become the leader. */
     public boolean isOpen() {
         return rule == QuorumRule.DATABASE && outgoingRule == QuorumRule.DATABASE;
     }
 
-    /** Returns whether the voters that satisfy the predicate, which is also asked for {@link #DATABASE}, form a quorum. */
+    /**
+     * Returns true if the members that satisfy the predicate form a quorum. The predicate may also be called with
+     * {@link #DATABASE}.
+     */
     public boolean hasQuorum(Predicate<NodeId> counts) {
         return Majority.of(this, counts);
     }
 
-    /** Returns the voters of both sets. */
+    /** Returns the new and the outgoing voters. */
     public Stream<NodeId> allVoters() {
         return Stream.concat(voters.stream(), outgoing.stream()).distinct();
     }
 
-    /** Returns whether there are so few voters that a write may wait for the disk of an observer. */
+    /** Returns true if there are so few voters that a write may also wait until an observer has it on disk. */
     public boolean needsObserverCopies() {
         return voters.size() < 3;
     }
@@ -84,8 +88,8 @@ public record Membership(
     }
 
     /**
-     * Returns the voters that decide if one node of a pair continues without the other: each set of exactly these two nodes is reduced to the
-     * one.
+     * Returns the voters that decide if node {@code one} of a pair continues without {@code other}. Each majority-rule
+     * voter set that consists of exactly these two nodes is reduced to {@code one}.
      */
     Membership without(NodeId other, NodeId one) {
         Set<NodeId> pair = Set.of(one, other);
@@ -97,7 +101,7 @@ public record Membership(
                 outgoingRule);
     }
 
-    /** Returns whether the node is in either set. */
+    /** Returns true if the node is among the new or the outgoing voters. */
     public boolean isVoter(NodeId node) {
         return voters.contains(node) || outgoing.contains(node);
     }

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** The log positions that observers have reported to the leader. They never count for a majority. */
+/** The log positions that observers have reported to the leader. They never count toward a quorum. */
 final class ObserverProgress {
 
     private static final int MAX_OBSERVERS = 4096;
 
     private record Reported(long durable, long when) {}
 
-    /** The oldest report is the first. */
+    /** The latest report of each observer, oldest first. */
     private final Map<NodeId, Reported> reported = new LinkedHashMap<>();
 
     private Optional<Map<NodeId, Long>> positions = Optional.empty();
@@ -49,7 +49,7 @@ final class ObserverProgress {
         positions = Optional.empty();
     }
 
-    /** Returns all positions as an immutable map, which is the same until one of them changes. */
+    /** Returns all positions as an immutable map. The same map instance is returned until a position changes. */
     Map<NodeId, Long> positions() {
         if (positions.isEmpty()) {
             positions = Optional.of(reported.entrySet().stream()

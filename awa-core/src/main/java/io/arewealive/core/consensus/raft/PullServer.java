@@ -9,15 +9,20 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Replies to nodes that pull committed entries: immediately if there are new ones, otherwise when an entry is committed, the leader changes or
- * the pull has waited long enough. Only committed entries are sent, so every node, including observers, can serve them.
+ * Serves the nodes that pull committed entries with long polls. A pull is answered immediately if there are new
+ * entries. Otherwise it is answered when an entry is committed, the leader changes or the pull has waited long enough.
+ * Only committed entries are sent, so any node can serve pulls, including an observer.
  *
- * <p>An idle pull does not receive routine entries until enough of them have accumulated or another entry follows. Its reply mainly says that
- * there still is a leader. An observer passes that on as soon as it learns it, so that the age of the information does not grow with each hop.
+ * <p>An idle pull receives routine entries (lease renewals) only when enough of them have accumulated or another entry
+ * follows. The reply to an idle pull mainly confirms that there is still a leader. An observer forwards this
+ * confirmation as soon as it arrives, so that its age does not grow with each hop.
  */
 final class PullServer {
 
-    /** The number of routine entries from which idle pulls receive them. It is well below the lag that a new voter may have. */
+    /**
+     * Withheld routine entries are sent to idle pulls once this many have accumulated. The limit is well below the lag
+     * that is allowed for a new voter.
+     */
     private static final int MAX_WITHHELD = 32;
 
     private static final int MAX_WAITING = 4096;
@@ -35,7 +40,7 @@ final class PullServer {
     private LeaderInfo repliedLeader = new LeaderInfo(0, false);
     private long repliedLeaderContact;
 
-    /** Idle pulls receive entries only if they are behind this index. */
+    /** Idle pulls receive entries only if their position is below this index. */
     private long released;
 
     private long releasedAt;
@@ -64,12 +69,15 @@ final class PullServer {
                 : waiting.values().iterator().next().since() + nanos;
     }
 
-    /** Returns whether another node needs all entries without delay. */
+    /** Returns true if another node has recently sent an eager pull, and so needs all entries without delay. */
     boolean hasEagerClients() {
         return replica.now < eagerUntil;
     }
 
-    /** Returns whether the next idle pull may be behind already, so that it must not wait in the mailbox. */
+    /**
+     * Returns true if the next idle pull may already be missing released entries, so that it must be handled
+     * immediately instead of waiting in the mailbox.
+     */
     boolean expectsLaggingPulls() {
         return replica.now < idleUntil && replica.now - releasedAt < replica.timingNanos.idleWaitMin();
     }
@@ -95,7 +103,7 @@ final class PullServer {
         return pull.position() < (pull.mode() == Pull.Mode.EAGER ? replica.commit() : released);
     }
 
-    /** Releases the committed entries for idle pulls, unless they are few and all routine. */
+    /** Makes the committed entries available to idle pulls, unless the new entries are few and all routine. */
     private void release() {
         long commit = replica.commit();
         boolean isDue = commit - released >= MAX_WITHHELD || examined < replica.log.baseIndex();
@@ -125,8 +133,9 @@ final class PullServer {
     }
 
     /**
-     * Returns after how long idle pulls are answered in this step. Contact with the leader counts as new only if it is a heartbeat interval
-     * later than the previous one: observers that pull from each other would otherwise mistake the transit time for progress.
+     * Returns how long an idle pull must have waited to be answered in this step. An observer answers immediately after
+     * new contact with the leader. Contact counts as new only if it is at least a heartbeat interval later than the
+     * previous contact; otherwise observers that pull from each other would mistake the transit time for progress.
      */
     private long idleWait(long leaderAge) {
         if (replica.role != RaftRole.OBSERVER) {

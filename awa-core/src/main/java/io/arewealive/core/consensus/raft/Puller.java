@@ -6,17 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a node up to date to which no leader sends entries. It sends one long poll at a time to the node of its {@link UpstreamChoice}. The
- * next poll follows when the received entries are on disk, and so also reports that position. An upstream node that is late, lost or has not
- * heard from a leader recently is replaced.
+ * Pulls the log for a node that does not receive entries from the leader. It sends one long poll at a time to the
+ * upstream node that {@link UpstreamChoice} selects. The next poll is sent when the received entries are on disk, and
+ * so also reports that position. An upstream node is replaced if it replies late, is lost, or has not heard from a
+ * leader recently.
  *
- * <p>Polls to a preferred node are idle, unless this node waits for an entry or serves a node that does.
+ * <p>Polls to a preferred node use the idle mode, unless this node or a node that pulls from it is waiting for an
+ * entry.
  *
- * <p>A voter also pulls while it finds no leader: a voter that was removed in its absence learns of that in this way.
+ * <p>A voter also pulls while it finds no leader. This is how a voter that was removed while it was offline learns of
+ * its removal.
  */
 final class Puller {
 
-    /** How often a preferred node without a leader is asked again, which covers an election. Otherwise all observers would turn to the voters. */
+    /**
+     * How many times a preferred node that has no leader is polled again before it is replaced. This covers the
+     * duration of an election, during which all observers would otherwise switch to the voters.
+     */
     private static final int ELECTION_POLLS = 8;
 
     private final Replica replica;
@@ -71,7 +77,9 @@ final class Puller {
         upstream.setPreferred(nodes);
     }
 
-    /** Requests all entries without delay for a while, because further requests of the same client are likely. */
+    /**
+     * Switches to eager pulls for a while, because a client that waits for an entry is likely to send further requests.
+     */
     void entriesAwaited() {
         eagerUntil = replica.now + replica.timingNanos.electionMax();
     }
@@ -87,7 +95,7 @@ final class Puller {
         }
     }
 
-    /** Returns whether a reply of this node is pending. */
+    /** Returns true if this node is waiting for a reply from the given node. */
     boolean awaits(NodeId node) {
         return isWaiting() && upstream.isCurrent(node);
     }
@@ -99,13 +107,13 @@ final class Puller {
         }
     }
 
-    /** Stops pulling because a leader sends to this node. */
+    /** Stops pulling because a leader sends entries to this node. */
     void stop() {
         asked = Optional.empty();
         retryAt = replica.now;
     }
 
-    /** Handles a part of a snapshot, which also counts as a reply. */
+    /** Handles a snapshot chunk, which also counts as the reply to the pending poll. */
     void chunkReceived() {
         asked = Optional.empty();
         entriesAwaited();
@@ -159,8 +167,9 @@ final class Puller {
     }
 
     /**
-     * Returns whether the leader needs a new position at once. With few voters, writes wait for the disk of an observer. Otherwise the position
-     * only has to be exact enough for a promotion, which spares the leader a message from each observer for each entry.
+     * Returns true if this node must report its log position to the leader now. With few voters, writes wait until an
+     * observer has them on disk, so all progress is reported. Otherwise the position only has to be accurate enough for
+     * a promotion to voter, which saves the leader a message per observer and entry.
      */
     private boolean isPositionDue() {
         long progress = replica.durableCommit() - reportedIndex;
@@ -191,7 +200,8 @@ final class Puller {
                         snapshots.receivedFrom(node),
                         askedMode));
         if (!reportedTo.equals(replica.leader) && upstream.isPreferred()) {
-            reportedTo = replica.leader; // a new leader is spared the connections of all observers at the same time
+            // Delay the first report, so that the observers do not all connect to a new leader at the same time.
+            reportedTo = replica.leader;
             nextReport = replica.now + timing.firstPositionDelay(replica.random);
         }
         if (!reportedTo.equals(replica.leader) || replica.now >= nextReport) {
@@ -210,7 +220,10 @@ final class Puller {
                 .ifPresent(node -> replica.out.send(node, new RaftMessage.Position(replica.term(), reportedIndex)));
     }
 
-    /** Adopts the most recent information about the leader regardless of its term: this node may be in a later term from an unsuccessful election. */
+    /**
+     * Updates the known leader from a reply if the reply's information is more recent. The reply's term is ignored,
+     * because this node may be in a later term after an unsuccessful election.
+     */
     private void learnLeader(RaftMessage.PullReply reply) {
         if (replica.role == RaftRole.OBSERVER && reply.leaderAgeNanos() >= 0) {
             reply.leader()
@@ -231,7 +244,8 @@ final class Puller {
             upstream.failed();
         }
         if (reply.entries().isEmpty()) {
-            // Another node may know the leader, as when many nodes start at once. Without a leader, none does.
+            // Retry soon, because another node may know the leader, as when many nodes start at once. Back off
+            // gradually, because there may be no leader at all.
             upstreamsWithoutLeader++;
             retryAt = replica.now + Math.min(timing.heartbeat(), upstreamsWithoutLeader * timing.jitterMin());
         }

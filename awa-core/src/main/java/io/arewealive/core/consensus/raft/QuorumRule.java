@@ -1,6 +1,9 @@
 package io.arewealive.core.consensus.raft;
 
-/** Which voters form a quorum. Any two quorums of one rule have a member in common, and a joint change leads from one rule to another. */
+/**
+ * Defines which members form a quorum. Any two quorums of the same rule have a member in common. The rule is changed
+ * through a joint membership.
+ */
 public enum QuorumRule {
     /** More than half of the voters. */
     MAJORITY,

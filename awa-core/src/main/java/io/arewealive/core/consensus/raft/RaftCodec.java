@@ -16,7 +16,7 @@ import java.util.UUID;
 @SuppressWarnings("EnumOrdinal") // the ordinals are part of the format, which a test verifies
 public final class RaftCodec {
 
-    /** The maximum payload of an entry, and of a part of a snapshot in a message, in bytes. */
+    /** The maximum size of an entry's payload or a snapshot chunk, in bytes. */
     public static final int MAX_PAYLOAD = 16 << 20;
 
     /** The maximum number of entries in a message. */
@@ -70,7 +70,10 @@ public final class RaftCodec {
         writeVoters(out, membership.outgoing(), membership.outgoingRule());
     }
 
-    /** A rule is written as a reserved id among the voters, so that earlier versions can still follow the log as observers. */
+    /**
+     * Writes a set of voters and its quorum rule. The rule is encoded as a reserved id among the voters, so that
+     * earlier versions can still follow the log as observers.
+     */
     private static void writeVoters(WireWriter out, Set<NodeId> voters, QuorumRule rule) {
         List<NodeId> ids = new ArrayList<>(voters);
         if (rule != QuorumRule.MAJORITY && !voters.isEmpty()) {
@@ -237,7 +240,7 @@ public final class RaftCodec {
         return new NodeId(in.uuid());
     }
 
-    /** Terms, indexes, offsets and rounds are never negative. */
+    /** Reads a term, index, offset or round, and rejects a negative value. */
     private static long count(WireReader in) {
         long value = in.i64();
         if (value < 0) {

@@ -20,7 +20,7 @@ public sealed interface RaftEffect {
      * @param hardState the new term and vote, if they changed
      * @param truncateAfter if present, first remove all entries after this index
      * @param entries the entries to append, in ascending order; may be empty
-     * @param commit the commit index known now: a hint for the next start, which needs no sync of its own
+     * @param commit the current commit index; it is only a hint for the next startup and needs no sync of its own
      */
     record Persist(
             long sequence, Optional<HardState> hardState, OptionalLong truncateAfter, List<Entry> entries, long commit)
@@ -56,7 +56,10 @@ public sealed interface RaftEffect {
     /** Replace the state of the replicated state machine with that of a durable snapshot. */
     record Restore(SnapshotMeta meta, Bytes data) implements RaftEffect {}
 
-    /** A proposal or membership change is in this leader's log. It may still be lost until this index is applied in this term. */
+    /**
+     * A proposal or membership change was appended to this leader's log. It can still be lost, until an entry with this
+     * index and term is applied.
+     */
     record Accepted(long token, long index, long term) implements RaftEffect {}
 
     /** A proposal, read or membership change was rejected; nothing was written to a log. */
@@ -83,12 +86,15 @@ public sealed interface RaftEffect {
     /** The voters changed. The change is in effect as soon as it is in the log. */
     record MembershipChanged(Membership membership) implements RaftEffect {}
 
-    /** This node has stopped taking part because its disk failed, or because its log conflicts with that of another node. */
+    /**
+     * This node has stopped taking part in Raft because its disk failed, or because its log conflicts with another
+     * node's log.
+     */
     record Halted(String reason) implements RaftEffect {}
 
     /** Write to the database, then answer with exactly one {@code DatabaseWritten}. */
     record WriteDatabase(LogWrite write) implements RaftEffect {}
 
-    /** Encode the state as it is after the preceding effects, then answer with {@code SnapshotEncoded}. */
+    /** Encode a snapshot of the state after the preceding effects, then answer with {@code SnapshotEncoded}. */
     record EncodeSnapshot(SnapshotMeta meta) implements RaftEffect {}
 }

@@ -23,7 +23,10 @@ public sealed interface RaftInput {
     /** The disk failed. This node takes no further part until it restarts. */
     record PersistFailed(String reason) implements RaftInput {}
 
-    /** Whether this node must neither lead nor campaign, for example because its disk has stalled. It remains a voter. */
+    /**
+     * Sets whether this node must neither lead nor campaign, for example because its disk has stalled. The node remains
+     * a voter.
+     */
     record Ineligible(boolean ineligible) implements RaftInput {}
 
     /** Append a command if this node is the leader. Answered by {@code Accepted} or {@code Dropped}. */
@@ -56,15 +59,17 @@ public sealed interface RaftInput {
     }
 
     /**
-     * This node may decide without the other voter of a pair. The right applies only where exactly these two nodes are the voters; during a
-     * change of voters, only to that set. It ends automatically when this node receives anything from the log of another node.
+     * Permits this node to decide without the other voter of a pair. The permission applies only to a voter set that
+     * consists of exactly these two nodes; during a voter change, the other set is unaffected. It is revoked
+     * automatically when this node receives any log replication from another node.
      *
      * @param other the node that is not needed
-     * @param remoteUpdates the value of {@link RaftView#remoteUpdates} when the right was granted; the right is void if it has changed
+     * @param remoteUpdates the value of {@link RaftView#remoteUpdates} when the permission was granted; the permission
+     *     is void if the value has changed
      */
     record Alone(NodeId other, long remoteUpdates) implements RaftInput {}
 
-    /** Decisions need all voters of a pair again. */
+    /** Revokes the permission to decide alone: decisions need both voters of a pair again. */
     record Together() implements RaftInput {}
 
     /** Transfer the leadership to this voter. */
@@ -73,7 +78,7 @@ public sealed interface RaftInput {
     /** The failure detector has lost this node or found it again. */
     record Suspect(NodeId node, boolean lost) implements RaftInput {}
 
-    /** The process of a node that the failure detector has lost is known to have ended. */
+    /** The process of a node that the failure detector has lost is known to have exited. */
     record Ended(NodeId node) implements RaftInput {}
 
     /** The nodes that are reachable now, from which an observer may pull. */
@@ -84,7 +89,7 @@ public sealed interface RaftInput {
         }
     }
 
-    /** The nodes from which an observer pulls if it can, the best one first. They must support idle pulls. */
+    /** The nodes that an observer prefers to pull from, best first. They must support idle pulls. */
     record Preferred(List<NodeId> nodes) implements RaftInput {
 
         /** Copies the list. */
@@ -93,26 +98,30 @@ public sealed interface RaftInput {
         }
     }
 
-    /** A preferred node is lost according to the leader. */
+    /** The leader has reported that one of this node's preferred upstream nodes is lost. */
     record UpstreamLost(NodeId node) implements RaftInput {}
 
-    /** A client on this node waits until an entry is applied here, so no entry may be withheld. */
+    /** A client on this node is waiting for an entry to be applied here, so entries must be pulled without delay. */
     record EntriesAwaited() implements RaftInput {}
 
-    /** This node is about to stop. Its commit index is written to disk, so that a node that starts alone shows everything it knew. */
+    /**
+     * This node is about to stop. Its commit index is written to disk, so that the node shows all the data it knew even
+     * if it restarts alone.
+     */
     record Stopping() implements RaftInput {}
 
     /** The snapshot of the state machine at this index is durable, so the log before it may be removed. */
     record SnapshotSaved(SnapshotMeta meta) implements RaftInput {}
 
     /**
-     * How this node uses the database.
+     * Sets how this node uses the database.
      *
-     * @param storesLog whether a leader copies its log there although the quorum does not include the database yet
-     * @param mayTakeOver whether this node may lead without being a voter, if the database alone decides
-     * @param isAlone whether the table has shown no other instance
+     * @param storesLog whether a leader copies its log to the database even though the quorum does not include the
+     *     database yet
+     * @param mayTakeOver whether this node may lead without being a voter, if the database alone is the quorum
+     * @param isAlone whether the discovery table has shown no other instance
      * @param mayCompress whether all nodes can read a compressed log
-     * @param minTerm the lowest term for a campaign, which follows the clock
+     * @param minTerm the lowest term for a campaign, derived from the clock
      */
     record DatabaseUse(boolean storesLog, boolean mayTakeOver, boolean isAlone, boolean mayCompress, long minTerm)
             implements RaftInput {
@@ -120,10 +129,10 @@ public sealed interface RaftInput {
     }
 
     /**
-     * The database was read.
+     * The head row was read from the database.
      *
-     * @param head empty if that has failed
-     * @param isAbandoned whether no leader uses it
+     * @param head the head; empty if the read failed
+     * @param isAbandoned whether no leader uses the database
      * @param sinceNanos when this head was first read
      */
     record DatabaseRead(Optional<LogHead> head, boolean isAbandoned, long sinceNanos) implements RaftInput {}
@@ -131,7 +140,10 @@ public sealed interface RaftInput {
     /** The answer to {@code WriteDatabase}. */
     record DatabaseWritten(LogWrite.Result result) implements RaftInput {}
 
-    /** The log of this head was loaded. If its snapshot has no data, it only marks the committed entry of this node that the entries follow. */
+    /**
+     * The log that belongs to this head was loaded from the database. If the loaded snapshot has no data, it only
+     * identifies the committed entry of this node that the loaded entries follow.
+     */
     record DatabaseLoaded(LogHead head, RecoveredState log) implements RaftInput {}
 
     /** The answer to {@code EncodeSnapshot}. */

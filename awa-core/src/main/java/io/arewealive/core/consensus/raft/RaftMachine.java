@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 public final class RaftMachine {
 
     /**
-     * The commit index is written with the next entries, or alone after this many heartbeat intervals. That is longer than the interval of lease
-     * renewals, so that each of them costs one disk sync instead of two.
+     * The commit index is written to disk with the next entries, or on its own after this many heartbeat intervals.
+     * This delay is longer than the lease renewal interval, so each renewal costs one disk sync instead of two.
      */
     private static final int COMMIT_HINT_HEARTBEATS = 3;
 
@@ -41,7 +41,7 @@ public final class RaftMachine {
     private Membership reportedMembership = Membership.none();
     private long lastWrite;
 
-    /** Creates a machine for which no entry is routine. */
+    /** Creates a machine that treats no entry as routine, and so withholds no entries from idle observers. */
     public RaftMachine(
             NodeId self, RaftTiming timing, RecoveredState recovered, RandomGenerator random, long nowNanos) {
         this(self, timing, recovered, entry -> false, random, nowNanos);
@@ -90,7 +90,7 @@ public final class RaftMachine {
         return replica.out.drain();
     }
 
-    /** Returns when a {@code Tick} is due at the latest; {@link Long#MAX_VALUE} if never. */
+    /** Returns the time by which the next {@code Tick} is required, or {@link Long#MAX_VALUE} if none is required. */
     public long deadlineNanos() {
         if (isHalted()) {
             return TimingNanos.NEVER;
@@ -99,7 +99,10 @@ public final class RaftMachine {
         return Math.min(deadline, leadership.map(LeaderTerm::deadline).orElseGet(election::deadline));
     }
 
-    /** Returns whether replies of voters or idle pulls may need an immediate reaction. At rest, neither do. */
+    /**
+     * Returns true if replies from voters or idle pulls may need an immediate reaction. In an idle cluster, this is
+     * false.
+     */
     public boolean awaitsMessages() {
         return (leadership.isPresent() && leadership.get().awaitsReplies()) || pullServer.expectsLaggingPulls();
     }
@@ -299,7 +302,10 @@ public final class RaftMachine {
         }
     }
 
-    /** Returns whether a message replies to a request that this node sent to a voter in its current term. Adopts a later term. */
+    /**
+     * Returns true if a message is a reply, in the current term, from a voter or a recently removed voter. If a voter's
+     * message has a later term, this node enters that term.
+     */
     private boolean isAnswer(NodeId from, RaftMessage message) {
         if (!replica.membership().isVoter(from)) {
             return message.term() == replica.term()
@@ -389,8 +395,9 @@ public final class RaftMachine {
     }
 
     /**
-     * Grants the right to decide alone. A node that needs no other voter starts an election immediately, even during a round: another node may
-     * have won the term of that round.
+     * Grants the permission to decide without the other voter of a pair. A node that then needs no other voter starts a
+     * new election immediately, even during an election round, because another node may have won the term of that
+     * round.
      */
     private void grantSoloRight(RaftInput.Alone right) {
         if (right.remoteUpdates() != replica.remoteUpdates()) {
@@ -438,7 +445,10 @@ public final class RaftMachine {
         election.restart();
     }
 
-    /** A leader that becomes ineligible transfers its leadership, so that its clients do not have to wait for an election. */
+    /**
+     * Suspends or resumes campaigning. A leader that becomes ineligible transfers its leadership, so that its clients
+     * do not have to wait for an election.
+     */
     private void setIneligible(boolean ineligible) {
         election.setSuspended(ineligible);
         if (ineligible && leadership.isPresent()) {
@@ -458,7 +468,10 @@ public final class RaftMachine {
         }
     }
 
-    /** Performs everything that follows from the inputs, in an order that avoids repeated work. */
+    /**
+     * Completes a step: advances the election, commits, writes, sends and applies, in an order that avoids repeated
+     * work.
+     */
     private void finish() {
         if (!isHalted()) {
             syncRole();
@@ -521,8 +534,8 @@ public final class RaftMachine {
     }
 
     /**
-     * Returns whether this node fetches entries itself. A removed voter does so even before it knows that its removal is committed, because the
-     * last message of the leader may have been lost.
+     * Returns true if this node must pull entries itself. A removed voter pulls even before it knows that its removal
+     * is committed, because the leader's last message may have been lost.
      */
     private boolean wantsToPull() {
         return leadership.isEmpty() && (!replica.isVoter() || (replica.leader.isEmpty() && election.isStuck()));
@@ -532,7 +545,7 @@ public final class RaftMachine {
         return replica.role == RaftRole.HALTED;
     }
 
-    /** Returns how long ago a leader with a quorum was last heard, in nanoseconds; negative if never. */
+    /** Returns how long ago this node last heard from a leader with a quorum, in nanoseconds; negative if never. */
     public long leaderAge() {
         return leadership.map(LeaderTerm::quorumAge).orElseGet(replica::leaderAge);
     }

@@ -36,10 +36,11 @@ public sealed interface RaftMessage {
     record VoteReply(long term, boolean granted) implements RaftMessage {}
 
     /**
-     * Entries of the leader; without entries, a heartbeat.
+     * Carries the leader's entries to a follower. Without entries, the message is a heartbeat.
      *
      * @param round increases whenever the leader needs a new reply from all voters; returned in the reply
-     * @param prevIndex the index before the first of {@code entries}; 0 if the message makes no assumption about the follower's log
+     * @param prevIndex the index before the first of {@code entries}; 0 if the message makes no assumption about the
+     *     follower's log
      * @param prevTerm the term of that entry
      * @param commit the leader's commit index
      * @param entries in ascending order from {@code prevIndex + 1}
@@ -80,7 +81,7 @@ public sealed interface RaftMessage {
     record SnapshotChunk(long term, SnapshotMeta meta, long offset, long total, Bytes data) implements RaftMessage {}
 
     /**
-     * The progress of a snapshot sent by the leader.
+     * Tells the leader how much of its snapshot has been received.
      *
      * @param index the index of the snapshot
      * @param offset the offset of the next requested part
@@ -110,11 +111,14 @@ public sealed interface RaftMessage {
 
         /** When the sender wants a reply. */
         public enum Mode {
-            /** As soon as any entry is committed. */
+            /** Reply as soon as any entry is committed. */
             EAGER,
-            /** Routine entries need no reply, and the sender waits longer. */
+            /** Routine entries (lease renewals) need not trigger a reply, and the sender waits longer for one. */
             IDLE,
-            /** At once, because the sender does not know yet whether the receiver works. Routine entries may be left out. */
+            /**
+             * Reply immediately, because the sender does not know yet whether the receiver works. Routine entries may
+             * be left out.
+             */
             PROBE
         }
     }
@@ -145,6 +149,9 @@ public sealed interface RaftMessage {
         }
     }
 
-    /** Reports to the leader how far an observer has the log on disk, if it pulls from another node. */
+    /**
+     * Tells the leader up to which index an observer has the log on disk. Sent by observers that pull from another
+     * node.
+     */
     record Position(long term, long durable) implements RaftMessage {}
 }

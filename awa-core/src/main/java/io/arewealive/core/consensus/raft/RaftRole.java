@@ -12,6 +12,6 @@ public enum RaftRole {
     CANDIDATE,
     /** Determines the order of all commands. */
     LEADER,
-    /** Sends nothing, because its disk failed or its log conflicts with that of another node. */
+    /** Sends nothing, because its disk failed or its log conflicts with another node's log. */
     HALTED
 }

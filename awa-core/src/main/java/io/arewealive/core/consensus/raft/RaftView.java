@@ -15,19 +15,22 @@ import java.util.stream.Stream;
  * @param term the current term
  * @param leader the known leader of that term
  * @param commit the highest known committed index
- * @param applied the highest index returned for application
+ * @param applied the highest index handed out to be applied
  * @param lastIndex the last index of the log
  * @param firstIndex the first index that is still in memory
  * @param membership the voters in effect
- * @param isSettled whether they are committed and not changing
- * @param deciders the voters whose majority decides: all, unless this node decides without the other one of a pair
- * @param remoteUpdates how often this node has received anything from the log of another; while this is unchanged, no other node has decided anything
- *     that needed this one
- * @param lastReplicationNanos the latest time at which this node may have counted for the quorum of a leader, apart from a term that it leads now
- * @param quorum on a leader, whether a quorum has replied within the last election timeout; on other nodes, whether such a leader was heard
- *     within that time
- * @param voterPositions on a leader, the index up to which it and each voter is known to have the log on disk; otherwise empty
- * @param observerPositions the same for the observers that have reported theirs
+ * @param isSettled whether the membership is committed and not changing
+ * @param deciders the voters that count for a quorum: the whole membership, unless this node decides without the other
+ *     voter of a pair
+ * @param remoteUpdates how often this node has received log replication from another node; while this count is
+ *     unchanged, no other node has made a decision that needed this node
+ * @param lastReplicationNanos the latest time at which this node may have counted toward a leader's quorum, excluding a
+ *     term that it currently leads
+ * @param quorum on a leader, whether a quorum has replied within the last election timeout; on other nodes, whether
+ *     they have heard from such a leader within that time
+ * @param voterPositions on a leader, the index up to which the leader and each voter are known to have the log on disk;
+ *     otherwise empty
+ * @param observerPositions the same index for each observer that has reported its position
  */
 public record RaftView(
         RaftRole role,
@@ -49,13 +52,15 @@ public record RaftView(
         Database database) {
 
     /**
-     * What a leader knows of the database.
+     * The state of the database, mostly as seen by the leader.
      *
-     * @param hasLog whether it has held the log of this leader after its last write
-     * @param isLate whether it fails or is slow, so that commits no longer wait for it unless they need it
-     * @param isNeeded whether the voters that answer are no quorum without it
-     * @param hasLostData on other nodes: whether there is no leader, and it lacks entries that it had
-     * @param silentVoters those that it has stood in for since an election timeout, even if other messages of them arrive
+     * @param hasLog whether the database held this leader's log after the last write
+     * @param isLate whether the database is failing or slow, so that commits wait for it only if they need it for a
+     *     quorum
+     * @param isNeeded whether the responsive voters are not a quorum without the database
+     * @param hasLostData on nodes other than the leader: whether there is no leader, and the database has lost entries
+     * @param silentVoters the voters that have not replied to replication for an election timeout while the database is
+     *     needed, even if other messages from them arrive
      */
     public record Database(
             boolean hasLog,
@@ -65,7 +70,11 @@ public record RaftView(
             List<NodeId> silentVoters,
             Optional<Silence> silence) {}
 
-    /** The database alone has elected the leader of this term, whose log then ended at this index. Nothing was confirmed since that time. */
+    /**
+     * A period in which the database's head did not change before the database alone elected the leader of {@code
+     * term}. The leader's log then ended at {@code lastIndex}, and no write or lease renewal was confirmed between
+     * {@code sinceNanos} and the election.
+     */
     public record Silence(long term, long lastIndex, long sinceNanos) {}
 
     /** Copies the maps. */
@@ -80,19 +89,21 @@ public record RaftView(
         return position == null ? OptionalLong.empty() : OptionalLong.of(position);
     }
 
-    /** Returns the number of nodes that are known to have an entry on disk, apart from the given one. */
+    /**
+     * Returns the number of nodes, other than {@code except}, that are known to have the entry at this index on disk.
+     */
     public long countCopies(long index, NodeId except) {
         return Stream.concat(voterPositions.entrySet().stream(), observerPositions.entrySet().stream())
                 .filter(each -> each.getValue() >= index && !each.getKey().equals(except))
                 .count();
     }
 
-    /** Returns the highest value that a majority of the deciding voters has reached. */
+    /** Returns the highest value that a quorum of the deciding voters has reached. */
     public long reachedByQuorum(ToLongFunction<NodeId> value) {
         return Majority.reached(deciders, value);
     }
 
-    /** Returns whether this node decides without the other one of a pair. */
+    /** Returns true if this node decides without the other voter of a pair. */
     public boolean isAlone() {
         return !deciders.equals(membership);
     }

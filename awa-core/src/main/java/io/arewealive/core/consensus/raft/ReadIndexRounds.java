@@ -34,7 +34,7 @@ final class ReadIndexRounds {
         isDue |= read.isUrgent();
     }
 
-    /** Lets the reads that are not urgent use the round of a heartbeat. */
+    /** Makes the waiting non-urgent reads due, so that they are sent together with the heartbeat. */
     void heartbeat() {
         isDue = !waiting.isEmpty();
     }

@@ -24,8 +24,9 @@ public record RecoveredState(
     }
 
     /**
-     * Returns the metadata of the snapshot with which a new epoch begins. This node is its only voter, and it contains no entries of the previous
-     * epoch. Nodes that return begin with it too, so no node ever uses voters of the previous epoch, in which it has forgotten its votes.
+     * Returns the metadata of the snapshot with which a new epoch begins. This node is the only voter of the new epoch,
+     * whose log contains no entries of the previous epoch. Returning nodes start from this snapshot too, so no node
+     * ever uses the voters of the previous epoch, for which it has forgotten its votes.
      */
     public SnapshotMeta forNewEpoch(NodeId self) {
         long last = entries.isEmpty()

@@ -14,11 +14,11 @@ final class Replica {
 
     /** The result of merging entries from another node. */
     enum Merge {
-        /** The entries are in the log, or were before. */
+        /** The entries were appended, or were already in the log. */
         DONE,
-        /** The previous index is after the end of this log. */
+        /** The entries do not connect to this log: their previous index is beyond its last entry. */
         BEYOND,
-        /** The previous entry differs and is not committed. */
+        /** The entry at the previous index has a different term in this log, and is not committed. */
         CONFLICT,
         /** The entries conflict with committed ones: one of the two logs is damaged. */
         DAMAGED
@@ -38,7 +38,7 @@ final class Replica {
 
     long now;
     RaftRole role = RaftRole.OBSERVER;
-    /** The other node of a pair, if this node decides without it. */
+    /** The other voter of a pair, if this node is permitted to decide without it. */
     Optional<NodeId> excludedVoter = Optional.empty();
 
     Optional<NodeId> leader = Optional.empty();
@@ -49,7 +49,10 @@ final class Replica {
     private long applied;
     private Optional<Installing> installing = Optional.empty();
     private long remoteUpdates;
-    /** When this node last received entries or a heartbeat, or was the leader. What happened before its start is unknown. */
+    /**
+     * When this node last received entries or a heartbeat, or was the leader. Initially the startup time, because the
+     * node does not know what happened before.
+     */
     private long lastReplication;
 
     Replica(NodeId self, RaftTiming timing, RecoveredState recovered, RandomGenerator random, long now) {
@@ -99,7 +102,10 @@ final class Replica {
         return log.membership();
     }
 
-    /** Returns the voters whose majority decides: the membership, unless this node decides without the other one of a pair. */
+    /**
+     * Returns the voters that count for a quorum: the whole membership, unless this node decides without the other
+     * voter of a pair.
+     */
     Membership deciders() {
         return excludedVoter.map(other -> membership().without(other, self)).orElseGet(this::membership);
     }
@@ -109,8 +115,9 @@ final class Replica {
     }
 
     /**
-     * Returns whether this node campaigns when there is no leader: as a voter, or if it was removed by a change that is not committed yet. Others
-     * may depend on the log of such a node, and then no other node can win (Raft thesis 4.2.2).
+     * Returns true if this node campaigns when there is no leader. A voter does, and so does a node that may take over
+     * a database that no leader uses. A node whose removal is not committed yet also campaigns: other nodes may depend
+     * on its log, and then no other node can win (Raft thesis 4.2.2).
      */
     boolean mayLead() {
         return isVoter()
@@ -118,7 +125,7 @@ final class Replica {
                 || (mayTakeOver() && database.isVacant());
     }
 
-    /** Returns whether this node need not be a voter to lead. */
+    /** Returns true if this node may lead without being a voter, because the database alone is the quorum. */
     boolean mayTakeOver() {
         return membership().isOpen() && database.use().mayTakeOver();
     }
@@ -147,7 +154,7 @@ final class Replica {
         journal.hardState(hardState);
     }
 
-    /** Enters the next term and votes for itself. */
+    /** Enters the next term and votes for this node. */
     void campaign() {
         hardState = new HardState(membership().usesDatabase() ? database.nextTerm() : term() + 1, Optional.of(self));
         journal.hardState(hardState);
@@ -161,7 +168,7 @@ final class Replica {
         leader = Optional.of(node);
     }
 
-    /** Records a report of another node that a leader had a quorum at that time. */
+    /** Records another node's report that the given leader had a quorum at the given time. */
     void leaderContactReported(NodeId node, long when) {
         if (leader.isEmpty() || when > leaderContacted) {
             leaderContacted = when;
@@ -169,12 +176,18 @@ final class Replica {
         }
     }
 
-    /** Returns how long ago the leader was heard; negative if none is known. For nodes other than the leader. */
+    /**
+     * Returns how long ago this node last heard from the leader; negative if no leader is known. Not for use on the
+     * leader itself.
+     */
     long leaderAge() {
         return leader.isPresent() ? Math.max(0, now - leaderContacted) : -1;
     }
 
-    /** Returns whether a leader was heard recently and the failure detector has not lost it. For nodes other than the leader. */
+    /**
+     * Returns true if this node has heard from a leader recently and the failure detector does not suspect that leader.
+     * Not for use on the leader itself.
+     */
     boolean hasLiveLeader() {
         return leader.isPresent()
                 && now - leaderContacted < timingNanos.electionMin()
@@ -185,7 +198,10 @@ final class Replica {
         commit = Math.max(commit, index);
     }
 
-    /** Ends the right to decide alone: another node makes decisions, and may have changed the voters more than once. */
+    /**
+     * Records log replication from another node, and revokes the permission to decide alone: the other node is making
+     * decisions, and may have changed the voters more than once.
+     */
     private void remoteUpdateReceived() {
         excludedVoter = Optional.empty();
         remoteUpdates++;
@@ -197,12 +213,17 @@ final class Replica {
         lastReplication = now;
     }
 
-    /** Returns the latest time at which this node may have counted for the quorum of a leader, apart from a term that it leads now. */
+    /**
+     * Returns the latest time at which this node may have counted toward a leader's quorum, excluding a term that it
+     * currently leads.
+     */
     long lastReplication() {
         return lastReplication;
     }
 
-    /** Returns how often this node has received anything from the log of another. */
+    /**
+     * Returns how often this node has received log replication (entries, heartbeats or snapshots) from another node.
+     */
     long remoteUpdates() {
         return remoteUpdates;
     }
@@ -232,10 +253,11 @@ final class Replica {
         return Merge.DONE;
     }
 
-    /** Adopts a more up-to-date log, unless it conflicts with committed entries. */
+    /** Adopts a more up-to-date log from the database, unless that log conflicts with committed entries. */
     void adopt(StoredLog stored, RecoveredState loaded) {
         long lastTerm = stored.lastTerm();
-        // The leader of a later term than that of the log may count on entries that are truncated now.
+        // If the current term is later than the adopted log's last term, move on to the next term. The leader of the
+        // current term may be counting on entries that are about to be truncated.
         enterTerm(term() > lastTerm ? term() + 1 : lastTerm);
         SnapshotMeta base = loaded.snapshot();
         if (base.index() > commit) {
@@ -288,7 +310,10 @@ final class Replica {
         installing = Optional.of(new Installing(write, meta, data));
     }
 
-    /** Completes the installation once a received snapshot is on disk. Returns its metadata then. */
+    /**
+     * Completes the installation of a received snapshot if it is on disk, and returns its metadata. Otherwise returns
+     * empty.
+     */
     Optional<SnapshotMeta> finishInstalling() {
         Optional<Installing> done = installing.filter(each -> journal.isDone(each.write()));
         done.ifPresent(each -> {
@@ -298,13 +323,13 @@ final class Replica {
         return done.map(Installing::meta);
     }
 
-    /** Requests that the state machine restarts from a snapshot. */
+    /** Emits the effect that restores the state machine from a snapshot. */
     void restore(SnapshotMeta meta, Bytes data) {
         out.add(new RaftEffect.Restore(meta, data));
         applied = meta.index();
     }
 
-    /** Returns the entries that can now be applied as effects. */
+    /** Emits {@code Apply} effects for the entries that are committed and on disk, but not applied yet. */
     void apply() {
         while (installing.isEmpty() && applied < durableCommit()) {
             List<Entry> entries = log.slice(applied + 1, durableCommit(), Integer.MAX_VALUE);

@@ -17,14 +17,14 @@ final class SnapshotReceiver {
         this.replica = replica;
     }
 
-    /** Returns the index of the snapshot that this sender has sent in part; 0 if there is none. */
+    /** Returns the index of the snapshot that has been partially received from this sender; 0 if there is none. */
     long indexFrom(NodeId sender) {
         return partial.filter(each -> each.from.equals(sender))
                 .map(each -> each.meta.index())
                 .orElse(0L);
     }
 
-    /** Returns how many bytes of it were received. */
+    /** Returns how many bytes of a partial snapshot have been received from this sender. */
     long receivedFrom(NodeId sender) {
         return partial.filter(each -> each.from.equals(sender))
                 .map(each -> (long) each.received)
@@ -76,7 +76,7 @@ final class SnapshotReceiver {
             if (chunk.offset() == received) {
                 int length = chunk.data().length();
                 if (data.length - received < length) {
-                    // Large steps, because each copy may cost a full garbage collection.
+                    // Grow the buffer in large steps, because each copy may cause a full garbage collection.
                     data = Arrays.copyOf(data, (int) Math.min(total, GROWTH * (received + length)));
                 }
                 System.arraycopy(chunk.data().array(), 0, data, received, length);

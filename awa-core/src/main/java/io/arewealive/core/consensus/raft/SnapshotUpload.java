@@ -4,17 +4,26 @@ import io.arewealive.core.base.wire.Bytes;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Writes a snapshot to the database, a part with each write. The former content stays valid until the last one. */
+/**
+ * Uploads a snapshot to the database, one part per write. The database's previous content stays valid until the last
+ * part is written.
+ */
 final class SnapshotUpload {
     private static final long ENCODING_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final Replica replica;
     private final long firstBlock;
 
-    /** The snapshot has to include the entries in earlier blocks, because those are deleted afterwards. */
+    /**
+     * The lowest index that the snapshot may have. It must cover the entries in earlier blocks, because those blocks
+     * are deleted after the upload.
+     */
     private final long minIndex;
 
-    /** The former content may hold committed entries up to here, which its replacement must not lack. */
+    /**
+     * The index that the database's new log must reach, because the log that it replaces may hold committed entries up
+     * to this index.
+     */
     private final long lastIndex;
 
     private Optional<SnapshotMeta> meta = Optional.empty();
@@ -35,7 +44,7 @@ final class SnapshotUpload {
         return meta.map(SnapshotMeta::index).orElse(Long.MAX_VALUE);
     }
 
-    /** Requests the state as soon as it is recent enough. */
+    /** Requests an encoded snapshot of the state as soon as enough entries have been applied. */
     void prepare() {
         boolean isWanted = meta.isEmpty() || (data.isEmpty() && replica.now - requestedAt > ENCODING_TIMEOUT_NANOS);
         long index = replica.applied();
@@ -57,9 +66,10 @@ final class SnapshotUpload {
     }
 
     /**
-     * Adds the next part. Returns whether the draft now uses this snapshot.
+     * Adds the next part of the snapshot to the draft. Returns true if the upload is complete and the draft uses this
+     * snapshot.
      *
-     * @param keepsEntries whether the entries in the database are those of this node
+     * @param keepsEntries whether the entries in the database match this node's log, and so can be kept
      */
     boolean addTo(LogDraft draft, boolean keepsEntries) {
         Bytes whole = data.orElseThrow();

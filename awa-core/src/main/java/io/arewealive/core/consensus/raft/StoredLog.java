@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * Describes the log in the database: a snapshot and the entries after it.
  *
- * @param tail the latest entries, so that most writes need no block
- * @param compressedTail the same entries as they are stored, if this log is compressed
- * @param entryBytes the size of the blocks of entries since the snapshot was stored
- * @param isOpen see {@link Membership#isOpen}, at the end of this log
+ * @param tail the latest entries, which are stored in the head row so that most writes need no block
+ * @param compressedTail the same entries in their stored form, if this log is compressed
+ * @param entryBytes the total size of the entry blocks written since the snapshot was stored
+ * @param isOpen whether the membership at the end of this log is {@linkplain Membership#isOpen open}
  */
 public record StoredLog(
         Epoch epoch,
@@ -20,14 +20,17 @@ public record StoredLog(
         long commit,
         boolean isOpen) {
     /**
-     * Describes the snapshot.
+     * Describes the snapshot in the database.
      *
-     * @param last its last block
-     * @param firstNeeded blocks with lower numbers can be deleted
+     * @param last the key of the snapshot's last block
+     * @param firstNeeded the lowest block number still in use; blocks with lower numbers can be deleted
      */
     public record Snapshot(long index, int bytes, LogBlock.Key last, long firstNeeded) {}
 
-    /** Returns a log without content that ends at this entry, and so gives no vote to a node that lacks it. */
+    /**
+     * Returns a log without a snapshot or entries that still ends at the given index and term, so that the database
+     * does not vote for a node that lacks that entry.
+     */
     static StoredLog withoutContent(Epoch epoch, long index, long term, long firstNeeded) {
         return new StoredLog(
                 epoch,
@@ -55,7 +58,7 @@ public record StoredLog(
         return tail.lastTerm();
     }
 
-    /** Returns whether this log is more up to date than one that ends there. */
+    /** Returns true if this log is more up to date than a log with the given epoch, last index and last term. */
     public boolean isAfter(Epoch otherEpoch, long index, long term) {
         if (index > 0 && !epoch.equals(otherEpoch)) {
             return lastIndex() > 0 && epoch.isAfter(otherEpoch);

@@ -31,42 +31,53 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
         return pullWait + probeTimeout();
     }
 
-    /** Returns from when a voter answers an idle pull if it is awake anyway, which it is with each heartbeat. */
+    /**
+     * Returns the wait after which a voter answers an idle pull the next time its loop runs, which happens with each
+     * heartbeat.
+     */
     long idleWaitMin() {
         return pullWait * 6 / 5;
     }
 
-    /** Returns when an idle pull is answered at the latest. */
+    /** Returns the maximum time that an idle pull waits before it is answered. */
     long idleWaitMax() {
         return 2 * pullWait;
     }
 
-    /** Returns how long an idle pull may remain without a reply. Enough of {@code electionMax} remains to ask another node. */
+    /** Returns the reply timeout of an idle pull. It leaves enough of {@code electionMax} to ask another node. */
     long idleTimeout() {
         return idleWaitMax() + probeTimeout();
     }
 
-    /** Returns how long a pull that is answered at once may remain without a reply. */
+    /** Returns the reply timeout of a pull that asks for an immediate reply. */
     long probeTimeout() {
         return 2 * heartbeat;
     }
 
-    /** Returns how often an observer repeats its position for the leader. */
+    /** Returns the interval at which an observer reports its log position to the leader. */
     long positionInterval() {
         return pullTimeout() + electionMin;
     }
 
-    /** Returns the same, on average, for an observer that pulls from a preferred node. There are many of them. */
+    /**
+     * Returns the average interval of position reports from an observer that pulls from a preferred node. It is long
+     * because there are many such observers.
+     */
     long longPositionInterval() {
         return 60 * electionMax;
     }
 
-    /** Returns a random interval of that length, so that the reports of the observers spread out. */
+    /**
+     * Returns a random interval around {@link #longPositionInterval()}, so that the observers' reports are spread out.
+     */
     long longPositionInterval(RandomGenerator random) {
         return between(longPositionInterval() / 2, longPositionInterval() * 3 / 2, random);
     }
 
-    /** Returns after how long such an observer first reports to a new leader. */
+    /**
+     * Returns a random delay for the first position report to a new leader, from an observer that pulls from a
+     * preferred node.
+     */
     long firstPositionDelay(RandomGenerator random) {
         return between(0, 5 * electionMax, random);
     }

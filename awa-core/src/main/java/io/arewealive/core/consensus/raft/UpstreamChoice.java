@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the node to pull from: the preferred ones in their order, then a random voter, and any reachable node if no voter knows a leader. A choice
- * is kept until it fails or a better one appears. While preferred nodes exist, any other choice is given up after a while.
+ * Chooses the upstream node from which this node pulls the log: first the preferred nodes in order, then a random
+ * voter, and any reachable node if no voter knows a leader. A choice is kept until it fails or a better one appears.
+ * While preferred nodes exist, this node periodically returns to the first of them.
  */
 final class UpstreamChoice {
 
-    /** For how many times {@code electionMax} a node other than the first preferred one is kept. */
+    /** How long an upstream node other than the first preferred node is kept, as a multiple of {@code electionMax}. */
     private static final int FALLBACK_ELECTIONS = 15;
 
     private final Replica replica;
@@ -22,10 +23,13 @@ final class UpstreamChoice {
     private Optional<NodeId> previous = Optional.empty();
     private long chosenAt;
 
-    /** The preferred nodes that have failed since this node last returned to the first one. */
+    /** The preferred nodes that have failed since this node last returned to its first preferred node. */
     private final Set<NodeId> failedPreferred = new HashSet<>();
 
-    /** The number of consecutive other nodes that have failed. The voters that this node knows may all be outdated. */
+    /**
+     * The number of consecutive non-preferred nodes that have failed. Once it reaches the number of reachable voters,
+     * other nodes are tried too, because this node's list of voters may be outdated.
+     */
     private int failedNodes;
 
     UpstreamChoice(Replica replica) {
@@ -49,7 +53,10 @@ final class UpstreamChoice {
         return !failedPreferred.isEmpty();
     }
 
-    /** Sets the nodes to pull from. If another voter is among them, the choice is made again, so that the voters share the load. */
+    /**
+     * Sets the nodes that can be pulled from. If they include a newly reachable voter, a non-preferred upstream node is
+     * chosen again, so that the voters share the load.
+     */
     void setReachable(List<NodeId> nodes) {
         Membership membership = replica.membership();
         boolean hasNewVoter = nodes.stream()
@@ -91,7 +98,7 @@ final class UpstreamChoice {
         }
     }
 
-    /** Gives the current node up, because it did not reply or has not heard from a leader recently. */
+    /** Drops the current upstream node, because it did not reply or has not heard from a leader recently. */
     void failed() {
         if (isPreferred()) {
             current.ifPresent(failedPreferred::add);
@@ -101,7 +108,7 @@ final class UpstreamChoice {
         drop();
     }
 
-    /** Passes over a preferred node from now on. */
+    /** Marks a preferred node as failed, so that it is skipped when the next upstream node is chosen. */
     void avoid(NodeId node) {
         failedPreferred.add(node);
     }

@@ -71,7 +71,7 @@ public final class ClusterState {
             List<Long> leases,
             Optional<List<NodeId>> affectedNodes) {
 
-        /** Returns whether the entry has only granted or renewed leases. */
+        /** Returns true if the entry granted or renewed leases and changed no key. */
         public boolean affectsOnlyLeases() {
             return !leases.isEmpty() && changes.isEmpty();
         }
@@ -115,7 +115,10 @@ public final class ClusterState {
         return replicatedSettings;
     }
 
-    /** Returns a snapshot of the initial state of a new cluster, whose fencing tokens are greater than the floor. */
+    /**
+     * Returns a snapshot of the initial state of a new cluster, whose fencing tokens are greater than {@code
+     * tokenFloor}.
+     */
     public static Bytes bootstrapSnapshot(UUID clusterId, Map<String, String> settings, long tokenFloor) {
         var state = new ClusterState(clusterId);
         state.kv.startTokensAfter(tokenFloor);
@@ -142,12 +145,18 @@ public final class ClusterState {
         return progress.getOrDefault(id, NodeProgress.NONE);
     }
 
-    /** Returns how often this copy has recorded the protocol version of a node. The number is not replicated. */
+    /**
+     * Returns how often this node's copy of the state has recorded a node's protocol version. The count is not
+     * replicated.
+     */
     public long protocolChangeCount() {
         return protocolChangeCount;
     }
 
-    /** Returns whether the log has a protocol version of this node, which shows that it has run. The first version is not recorded. */
+    /**
+     * Returns true if the log has recorded a protocol version for the node, which proves that the node has run. {@code
+     * Protocol.FIRST} is never recorded.
+     */
     public boolean hasRecordedProtocol(NodeId id) {
         return protocol(id) > Protocol.FIRST;
     }
@@ -158,8 +167,8 @@ public final class ClusterState {
     }
 
     /**
-     * Returns the index of the latest entry that did more than renew leases or record the progress of a voter; 0 if none was applied since the
-     * start.
+     * Returns the index of the latest entry that did more than renew leases or record the progress of a voter; 0 if no
+     * such entry was applied since startup.
      */
     public long lastChangeIndex() {
         return lastChangeIndex;
@@ -274,7 +283,10 @@ public final class ClusterState {
             return done();
         }
 
-        /** Runs an operation on the failure decisions, which returns a result only if it refuses the command. */
+        /**
+         * Runs an operation on the failure decisions. The operation returns a result only if it refuses the command;
+         * otherwise the command succeeds.
+         */
         CommandResult applyFailureDecision(Function<FailureDecisions, Optional<CommandResult>> what) {
             return what.apply(failureDecisions).orElseGet(this::done);
         }
@@ -358,9 +370,13 @@ public final class ClusterState {
             return done();
         }
 
-        /** Returns whether all nodes support this version. Until then, every node must apply commands as the oldest version does. */
+        /**
+         * Returns true if all nodes support this protocol version. Until they do, every node must apply commands the
+         * way the oldest version does.
+         */
         boolean isSupportedByAll(int version) {
-            // The first version is not recorded, so an online node without a version may have it.
+            // Protocol.FIRST is never recorded, so an online node without a recorded version counts as having that
+            // version.
             boolean ignoresAbsent =
                     !protocols.isEmpty() && Collections.min(protocols.values()) >= Protocol.UNKNOWN_VERSIONS;
             return table.view().nodes().stream()
@@ -385,16 +401,20 @@ public final class ClusterState {
         void beginEpoch() {
             kv.raiseTokens(FencingTokens.floorAt(timeMillis));
             progress.replaceAll(
-                    (node, was) -> new NodeProgress(was.incarnation(), 0)); // the other nodes start with empty logs
+                    // Reset the applied indexes, because the other nodes start the new epoch with empty logs.
+                    (node, was) -> new NodeProgress(was.incarnation(), 0));
         }
 
-        /** Adapts the state to a new cluster: no known node has joined it yet, and no lease has a holder. */
+        /**
+         * Adapts a restored state to a new cluster, which none of the known nodes has joined yet and in which no lease
+         * has a holder.
+         */
         void beginCluster(long floor) {
             for (Node node : table.view().nodes()) {
                 if (node.lifetime() == Lifetime.EPHEMERAL) {
                     failureDecisions.forget(node.id());
                 } else {
-                    failureDecisions.forgetCondition(node.id()); // its maintenance continues
+                    failureDecisions.forgetCondition(node.id()); // keep the node's maintenance window
                 }
             }
             table.reserveAll(cause(), replicatedSettings.changesKept());
@@ -448,8 +468,9 @@ public final class ClusterState {
     }
 
     /**
-     * Captures the current state. The returned supplier encodes it and may be called once, on any thread, while this state changes. The
-     * keys, which may be many, are only listed by this call.
+     * Captures the current state for a snapshot. The returned supplier encodes the captured state. It may be called
+     * once, on any thread, even while this state keeps changing. The keys may be numerous, so this method only lists
+     * them and leaves their encoding to the supplier.
      */
     public Supplier<Bytes> capture() {
         var out = new WireWriter(64 * 1024);
@@ -506,8 +527,8 @@ public final class ClusterState {
     }
 
     /**
-     * Writes the parts that were added after the first version. An empty part is omitted, so that nodes that do not support it can read the
-     * snapshot: a part has content only after a command that all nodes support.
+     * Writes the snapshot parts that were added after the first version. An empty part is omitted, so that nodes that
+     * do not support it can read the snapshot. A part gets content only from a command that all nodes support.
      */
     private static void writeOptionalParts(WireWriter out, Map<NodeId, Integer> protocols, List<NodeId> independent) {
         if (!protocols.isEmpty()) {

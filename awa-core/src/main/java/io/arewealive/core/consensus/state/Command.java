@@ -55,7 +55,7 @@ public interface Command {
         return 0;
     }
 
-    /** Returns the leases that this command renews if it does nothing else; otherwise none. */
+    /** Returns the leases that this command renews, or an empty list if the command is not a pure renewal. */
     default List<Long> renewedLeases() {
         return List.of();
     }
@@ -65,7 +65,10 @@ public interface Command {
         return !renewedLeases().isEmpty();
     }
 
-    /** Returns the nodes whose status this command may change, apart from their rows in the node table; empty if it may change that of any. */
+    /**
+     * Returns the nodes whose status this command may change, not counting their rows in the node table. Returns an
+     * empty {@code Optional} if the command may change the status of any node.
+     */
     default Optional<List<NodeId>> affectedNodes() {
         if (this instanceof OfNode command) {
             return Optional.of(List.of(command.node()));
@@ -73,12 +76,12 @@ public interface Command {
         return this instanceof OfNoNode ? Optional.of(List.of()) : Optional.empty();
     }
 
-    /** A command that concerns the status of one node only. */
+    /** A command that affects the status of exactly one node. */
     interface OfNode {
         NodeId node();
     }
 
-    /** A command that concerns the status of no node, apart from rows in the node table. */
+    /** A command that affects no node's status, although it may change rows in the node table. */
     interface OfNoNode {}
 
     /** Reads a command. */
@@ -218,8 +221,8 @@ public interface Command {
     /**
      * Records that a new cluster was created from a backup.
      *
-     * @param from description of the backup, for people
-     * @param floor all fencing tokens of the new cluster are greater than this
+     * @param from a human-readable description of the backup
+     * @param floor all fencing tokens of the new cluster are greater than this value
      */
     record Restored(String from, long floor) implements Command {
         @Override
@@ -283,7 +286,7 @@ public interface Command {
         }
     }
 
-    /** Starts a maintenance window for a node, or for the whole cluster if there is no node. */
+    /** Starts a maintenance window for a node, or for the whole cluster if {@code node} is empty. */
     record BeginMaintenance(Optional<NodeId> node, long forMillis, String reason) implements Command {
         @Override
         public void write(WireWriter out) {
@@ -299,7 +302,7 @@ public interface Command {
         }
     }
 
-    /** Ends the maintenance of a node, or all maintenance if there is no node. */
+    /** Ends the maintenance window of a node, or the maintenance of the whole cluster if {@code node} is empty. */
     record EndMaintenance(Optional<NodeId> node) implements Command {
         @Override
         public void write(WireWriter out) {
@@ -312,7 +315,7 @@ public interface Command {
         }
     }
 
-    /** Ends the maintenance windows whose time has expired. */
+    /** Removes the expired maintenance windows. */
     record ExpireMaintenance() implements Command {
         @Override
         public void write(WireWriter out) {
@@ -364,7 +367,7 @@ public interface Command {
         }
     }
 
-    /** Makes all further fencing tokens greater than this one. */
+    /** Makes all future fencing tokens greater than {@code floor}. */
     record RaiseTokens(long floor) implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {
@@ -468,8 +471,8 @@ public interface Command {
     }
 
     /**
-     * Applies independent writes in their order. One whose condition is not met has no effect on the others. The result does not tell which were
-     * applied, so their authors must read that in the store.
+     * Applies several independent writes in order. A write whose condition is not met does not affect the others. The
+     * result does not say which writes were applied, so their authors must read the key-value store to find out.
      */
     record WriteEach(List<WriteAndPublish> writes) implements Command, OfNoNode {
         public static final int MAX_WRITES = 64;
@@ -518,7 +521,10 @@ public interface Command {
         }
     }
 
-    /** Renews the lease of a key with another duration, if the key has this revision. The key gets a new one, so that no earlier attempt follows. */
+    /**
+     * Renews the lease of a key with a different duration, if the key has the given revision. The key gets a new
+     * revision, so that a delayed earlier attempt cannot be applied afterward.
+     */
     record ChangeLease(String key, long revision, long millis) implements Command, OfNoNode {
         @Override
         public void write(WireWriter out) {

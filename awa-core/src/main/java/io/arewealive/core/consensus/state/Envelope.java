@@ -10,10 +10,11 @@ import io.arewealive.core.consensus.AuthorCodec;
 /**
  * A command with its metadata, as it is stored in the log and sent to the leader.
  *
- * @param id identifies the command over all attempts; it is applied at most once
- * @param timeMillis when the leader accepted it, by the leader's clock
- * @param author the user or component that submitted it
- * @param since the committed index of the log when the id was created; no attempt can be stored at or before it. -1 if unknown
+ * @param id identifies the command across all attempts, so that it is applied at most once
+ * @param timeMillis when the leader accepted the command, by the leader's clock
+ * @param author the user or component that submitted the command
+ * @param since the commit index when the id was created, or -1 if unknown. No attempt can be stored at or before this
+ *     index
  */
 public record Envelope(CommandId id, long timeMillis, String author, Command command, long since) {
 
@@ -30,14 +31,15 @@ public record Envelope(CommandId id, long timeMillis, String author, Command com
         return WEIGHT + command.bytes();
     }
 
-    /** Returns a copy that was accepted at another time. */
+    /** Returns a copy with a different acceptance time. */
     public Envelope at(long newTimeMillis) {
         return new Envelope(id, newTimeMillis, author, command, since);
     }
 
     /**
-     * Returns this envelope if {@link #since} is known, and otherwise a copy with the index that the id contains, or else the given one.
-     * Ids without an index are created by nodes for their own commands, which are never submitted twice.
+     * Returns an envelope in which {@link #since} is set. If it is not set yet, it is taken from the log index in the
+     * command id, or else from {@code committed}. Only nodes create ids without an index, for their own commands, which
+     * are never submitted twice.
      */
     public Envelope since(long committed) {
         return since >= 0

@@ -62,8 +62,8 @@ public final class EventLog {
     }
 
     /**
-     * Creates the event that replaces missing events: those that are no longer stored, or that were published before this node joined. It
-     * directly precedes the first event that is delivered.
+     * Creates a {@code RESYNC} event that stands in for missing events, which are no longer stored or were published
+     * before this node joined. It directly precedes the first event that is delivered.
      *
      * @param after the number of the last event that was delivered; 0 if this node is new
      * @param next the first event to deliver

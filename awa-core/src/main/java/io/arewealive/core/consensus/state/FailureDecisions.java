@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The failure decisions on the nodes, with their alerts, maintenance windows, and the time of the latest monitoring. Part of the replicated
- * state: deterministic, without a clock. Called from the loop only.
+ * Holds the leader's decisions on which nodes have failed, together with the resulting alerts, the maintenance windows,
+ * and the time when the nodes were last monitored. Part of the replicated state: deterministic, without a clock. Called
+ * from the loop only.
  */
 public final class FailureDecisions {
 
@@ -40,7 +41,7 @@ public final class FailureDecisions {
         return maintenances;
     }
 
-    /** Removes what is stored about a node that was deleted from the node table. */
+    /** Removes all data about a node that was deleted from the node table. */
     void forget(NodeId node) {
         forgetCondition(node);
         maintenances.forget(node);
@@ -159,7 +160,7 @@ public final class FailureDecisions {
         return Optional.empty();
     }
 
-    /** Ends the maintenance windows whose time has expired. */
+    /** Removes the expired maintenance windows and publishes an event for each. */
     Optional<CommandResult> expireMaintenance(CommandContext context) {
         for (Optional<NodeId> node : maintenances.expire(context.timeMillis())) {
             maintenanceEnded(context, node);

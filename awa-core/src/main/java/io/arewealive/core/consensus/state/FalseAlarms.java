@@ -8,21 +8,26 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Recognizes a series of false alarms in the failure decisions: different nodes keep becoming unreachable and returning. Neither one unstable
- * node nor one partition is such a series, even if the partition follows another outage. All times are those of the log. This is not part of
- * the replicated state.
+ * Detects a series of false alarms in the failure decisions, in which different nodes keep becoming unreachable and
+ * returning. A single unstable node or a single partition is not such a series, even if the partition follows another
+ * outage. All times are log timestamps. This class is not part of the replicated state.
  */
 final class FalseAlarms {
     private static final long WINDOW_MILLIS = Duration.ofSeconds(30).toMillis();
     private static final int MIN_NODES = 3;
     private static final int MAX_OUTAGES = 64;
 
-    /** The latest short outages, in the order of their ends. */
+    /** The latest short outages, ordered by end time. */
     private final Deque<Outage> outages = new ArrayDeque<>();
 
     private OptionalLong latestMillis = OptionalLong.empty();
 
-    /** @param followsReturn whether it began soon after another node had returned. All outages of a partition begin before the first return */
+    /**
+     * A short period in which a node was unreachable.
+     *
+     * @param followsReturn whether the outage began soon after another node had returned. This rules out a partition,
+     *     whose outages all begin before the first node returns
+     */
     private record Outage(NodeId node, long endMillis, boolean followsReturn) {}
 
     /** Records that an unreachable node has returned. */

@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Calculates where the fencing tokens of a new cluster begin. Tokens increase within a cluster. A cluster that is created later, even with
- * empty disks or from a backup, begins above all tokens granted before, so that resources that compare tokens accept its leaders.
+ * Calculates where the fencing tokens of a new cluster begin. Tokens increase within a cluster. A cluster that is
+ * created later, even with empty disks or from a backup, begins above all tokens granted before, so that resources that
+ * compare tokens accept its leaders.
  *
- * <p>Each minute since 2024 corresponds to 2<sup>30</sup> tokens. If the clock is behind the time at which the former cluster was created,
- * the new cluster grants smaller tokens than the former one.
+ * <p>Each minute since 2024 corresponds to 2<sup>30</sup> tokens. If the clock is behind the time at which the previous
+ * cluster was created, the new cluster grants smaller tokens than the previous cluster did.
  */
 public final class FencingTokens {
 
@@ -25,7 +26,10 @@ public final class FencingTokens {
         return ((millis / MINUTE_MILLIS) << MINUTE_SHIFT) + ((millis % MINUTE_MILLIS) << MINUTE_SHIFT) / MINUTE_MILLIS;
     }
 
-    /** Returns the milliseconds since 2024, the lowest term of a leader that the database elects. */
+    /**
+     * Returns the lowest Raft term for a leader that the database elects at this time, which is the number of
+     * milliseconds since 2024.
+     */
     public static long termAt(long wallMillis) {
         return Math.max(0, wallMillis - EPOCH_MILLIS);
     }

@@ -5,20 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects nodes that change between online and not online too often. As in Nagios, two thresholds over a sliding history prevent the result
- * itself from flapping ("Detection and Handling of State Flapping", Nagios Core 4 documentation). The history covers a period of time
- * instead of a number of checks, because nodes are not polled.
+ * Detects nodes that change between online and not online too often. As in Nagios, two thresholds over a sliding
+ * history prevent the result itself from flapping ("Detection and Handling of State Flapping", Nagios Core 4
+ * documentation). The history covers a period of time instead of a number of checks, because nodes are not polled.
  *
  * <ol>
- *   <li>Flapping begins with the {@value #START_THRESHOLD}th change within the window: lost, back, lost, back, lost.
- *   <li>It ends when fewer than {@value #STOP_THRESHOLD} changes lie within the window.
- *   <li>A stall within two minutes of the previous change is not counted. A JVM that starts under a CPU limit stalls several times.
+ *   <li>Flapping starts with the {@value #START_THRESHOLD}th change within the window: lost, back, lost, back, lost.
+ *   <li>Flapping stops when fewer than {@value #STOP_THRESHOLD} changes lie within the window.
+ *   <li>A stall within two minutes of the previous change is not counted, because a JVM that starts under a CPU limit
+ *       stalls several times.
  * </ol>
  *
  * <p>Immutable.
  *
  * @param flapping whether the node is flapping
- * @param changes times of the latest changes by the clock of the log, in ascending order
+ * @param changes the log timestamps of the latest changes, in ascending order
  */
 public record Flapping(boolean flapping, List<Long> changes) {
 
@@ -27,7 +28,7 @@ public record Flapping(boolean flapping, List<Long> changes) {
     static final int STOP_THRESHOLD = 2;
     private static final Duration BURST = Duration.ofMinutes(2);
 
-    /** A node without changes. */
+    /** The history of a node whose state has not changed. */
     public static final Flapping NONE = new Flapping(false, List.of());
 
     public Flapping {
@@ -42,7 +43,11 @@ public record Flapping(boolean flapping, List<Long> changes) {
         return new Flapping(now, kept.subList(Math.max(0, kept.size() - START_THRESHOLD), kept.size()));
     }
 
-    /** Returns the history after the return from a stall: a loss that has raised no alert, of a process that kept running. */
+    /**
+     * Returns the history after the node has returned from a stall. A stall is a loss during which the process kept
+     * running and no alert was raised. If the stall began shortly after the previous change, neither the loss nor the
+     * return is counted.
+     */
     Flapping withEndOfStall(long lossMillis, long timeMillis) {
         int last = changes.size() - 1;
         boolean isInBurst = !flapping
@@ -52,7 +57,7 @@ public record Flapping(boolean flapping, List<Long> changes) {
         return isInBurst ? new Flapping(false, changes.subList(0, last)) : withChange(timeMillis);
     }
 
-    /** Returns whether the node was flapping and is stable by this time. */
+    /** Returns true if the node is marked as flapping but has become stable by the given time. */
     public boolean isSteady(long timeMillis) {
         return flapping && recentChanges(timeMillis).size() < STOP_THRESHOLD;
     }

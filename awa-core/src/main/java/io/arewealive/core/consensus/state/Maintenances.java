@@ -23,7 +23,10 @@ public final class Maintenances {
 
     private final Map<NodeId, Window> nodes = new TreeMap<>();
 
-    /** The nodes whose windows neither yield to that of the cluster nor end with it. Those that earlier versions have begun do both. */
+    /**
+     * The nodes whose maintenance windows are independent of the cluster-wide window: they take precedence over it and
+     * do not end with it. Windows that earlier versions started are not independent.
+     */
     private final Set<NodeId> independent = new TreeSet<>();
 
     private Optional<Window> cluster = Optional.empty();
@@ -49,8 +52,8 @@ public final class Maintenances {
     }
 
     /**
-     * Returns the maintenance window that applies to a node at this time. If both the node and the whole cluster have one, that of the
-     * node applies if it is independent or longer.
+     * Returns the maintenance window that applies to a node at this time. If both the node and the whole cluster have a
+     * window, the node's window applies if it is independent or ends later.
      */
     public Optional<MaintenanceWindow> of(NodeId node, long timeMillis) {
         Optional<Window> own = Optional.ofNullable(nodes.get(node)).filter(window -> window.isActive(timeMillis));
@@ -73,7 +76,9 @@ public final class Maintenances {
         return of(node, timeMillis).isPresent();
     }
 
-    /** Returns whether a node has a window that can be ended during that of the cluster. */
+    /**
+     * Returns true if the node has a maintenance window that can be ended while the whole cluster is in maintenance.
+     */
     public boolean isIndependent(NodeId node) {
         return independent.contains(node);
     }
@@ -94,8 +99,9 @@ public final class Maintenances {
     }
 
     /**
-     * Ends the maintenance of a node. Without a node it ends that of the cluster or, if there is none, those of all nodes. Returns whether there was
-     * any.
+     * Ends the maintenance window of a node. If {@code node} is empty, ends the cluster-wide window and the node
+     * windows that are not independent, or all node windows if no cluster-wide window is active. Returns true if there
+     * was a window.
      */
     boolean end(Optional<NodeId> node, long timeMillis) {
         if (node.isPresent()) {

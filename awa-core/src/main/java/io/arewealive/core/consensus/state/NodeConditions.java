@@ -17,16 +17,17 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * Records the leader's failure decisions on the nodes, and determines which of them cause alerts. A decision takes effect immediately;
- * events are published as follows:
+ * Records the leader's failure decisions on the nodes, and determines which of them cause alerts. A decision takes
+ * effect immediately; events are published as follows:
  *
  * <ol>
- *   <li>The loss of a node causes an alert once the leader confirms that it has lasted for the notification delay ({@link #alert}).
- *   <li>A node that returns earlier was stalled or gone for a short time: this causes one event, but no alert.
+ *   <li>The loss of a node causes an alert once the leader confirms that it has lasted for the notification delay
+ *       ({@link #alert}).
+ *   <li>A node that returns before then was stalled or briefly down. This causes one event, but no alert.
  *   <li>A graceful leave and a return never cause an alert.
- *   <li>A node that begins to flap causes one alert. Further changes are published without alerts until it is stable. If it is lost at that
- *       time, this causes an alert.
- *   <li>Maintenance suppresses alerts. When it ends, nodes that are lost cause theirs.
+ *   <li>A node that starts to flap causes one alert. Further changes are published without alerts until the node is
+ *       stable. If the node is offline at that time, its loss causes an alert.
+ *   <li>Maintenance suppresses alerts. When the maintenance ends, nodes that are still offline cause their alerts.
  * </ol>
  *
  * <p>Part of the replicated state: deterministic, without a clock. Called from the loop only.
@@ -45,11 +46,12 @@ public final class NodeConditions {
     /**
      * The state of a node according to the leader's latest failure decision.
      *
-     * @param reason why the leader decided so; may be empty
-     * @param sinceMillis when the decision was made; for an online node not before the end of the latest period without monitoring
+     * @param reason the reason for the decision; may be empty
+     * @param sinceMillis when the decision was made. For an online node, this is no earlier than the end of the latest
+     *     gap in monitoring
      * @param awaySinceMillis when the node was last online, if it is not online now
-     * @param isReported whether the state has been published; false while a loss waits for the notification delay, and again after
-     *     maintenance
+     * @param isReported whether the state has been published; false while a loss waits for the notification delay, and
+     *     again after maintenance
      */
     public record NodeCondition(
             NodeState state, String reason, long sinceMillis, long awaySinceMillis, boolean isReported) {
@@ -77,9 +79,9 @@ public final class NodeConditions {
     /**
      * The node that a change affects.
      *
-     * @param lossSeverity severity of the event that reports its loss
-     * @param inMaintenance whether it is in maintenance
-     * @param isSupported whether all nodes support a version of the {@link Protocol}
+     * @param lossSeverity the severity of the event that reports the node's loss
+     * @param inMaintenance whether the node is in maintenance
+     * @param isSupported tests whether all nodes support a version of the {@link Protocol}
      */
     record Subject(NodeId id, String name, Severity lossSeverity, boolean inMaintenance, IntPredicate isSupported) {}
 
@@ -92,7 +94,10 @@ public final class NodeConditions {
         return changeCount;
     }
 
-    /** Returns the time of the latest of a series of {@link FalseAlarms} that this copy has applied; empty if there has been none. */
+    /**
+     * Returns when the latest false alarm in a series ended (see {@link FalseAlarms}), or empty if this node's copy of
+     * the state has seen no such series.
+     */
     public OptionalLong latestFalseAlarmMillis() {
         return falseAlarms.latestMillis();
     }
@@ -101,7 +106,7 @@ public final class NodeConditions {
         return flapping(id).flapping();
     }
 
-    /** Returns whether a node was flapping and is stable by this time. */
+    /** Returns true if the node is marked as flapping but has become stable by the given time. */
     public boolean isSteady(NodeId id, long timeMillis) {
         return flapping(id).isSteady(timeMillis);
     }

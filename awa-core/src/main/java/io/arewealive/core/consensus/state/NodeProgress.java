@@ -4,10 +4,11 @@ import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
 
 /**
- * The recorded progress of a node.
+ * The progress of a node, as recorded in the log.
  *
- * @param incarnation the incarnation of its last start; 0 if unknown
- * @param applied the highest index up to which its log is known to contain the committed entries; it keeps them within this epoch
+ * @param incarnation the incarnation of the node's last startup; 0 if unknown
+ * @param applied the highest index up to which the node's log is known to contain the committed entries; the node keeps
+ *     these entries for the rest of the epoch
  */
 public record NodeProgress(long incarnation, long applied) {
 
