@@ -38,24 +38,27 @@ public interface Channel extends AutoCloseable {
     /** Sends to one node; drops the frame if the node cannot be reached. */
     void send(NodeId to, Bytes body);
 
-    /** Sends to all other members of the view and, once member addresses are set, to all connected nodes. */
+    /**
+     * Sends to all other members of the JGroups view and, after {@link #setMemberAddresses} has been called, to all
+     * connected nodes.
+     */
     void broadcast(Bytes body);
 
     /** Replaces the addresses, in the form {@code host:port}, at which to discover other nodes. */
     void setPeers(Collection<String> addresses);
 
     /**
-     * Sets the nodes that the failure detector currently considers lost. They are removed from the view and return to it once they are
-     * heard again.
+     * Sets the nodes that the failure detector currently considers lost. They are removed from the JGroups view, and
+     * return to it once their messages arrive again.
      */
     void setSuspectedNodes(Set<NodeId> nodes);
 
     /**
-     * Sets the addresses in the node table, in the form {@code host:port}, at which nodes are reached from now on without a common view. Has no
-     * effect on a channel of the application.
+     * Sets the addresses from the node table, in the form {@code host:port}. From then on, nodes are reached at these
+     * addresses without a common JGroups view. Has no effect on a channel that the application supplied.
      *
-     * @param addresses includes this node only if its row has another address than its own
-     * @param suspendsView whether to stay in a view of its own, and to close idle connections
+     * @param addresses includes this node only if the address in its row differs from its actual address
+     * @param suspendsView whether this node stays in a view by itself and closes idle connections
      */
     void setMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView);
 

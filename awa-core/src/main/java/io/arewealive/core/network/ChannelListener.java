@@ -10,10 +10,10 @@ import java.util.UUID;
 public interface ChannelListener {
 
     /**
-     * Called for a frame from this cluster, or between a node that has joined a cluster and one that has not.
+     * Called for each received frame, unless the sender and this node belong to different clusters.
      *
      * @param clusterId the cluster of the sender
-     * @param incarnation a number that differs for each start of the sender's process
+     * @param incarnation a number that differs for each startup of the sender's process
      */
     void received(NodeId from, UUID clusterId, long incarnation, Bytes body);
 
@@ -26,15 +26,18 @@ public interface ChannelListener {
     /** Called with the configured peer addresses whose host names currently cannot be resolved. */
     default void unresolvedNamesChanged(Set<String> addresses) {}
 
-    /** Called with the number of hosts to which a configured peer address resolves, when it has changed. */
+    /** Called when the number of hosts to which a configured peer address resolves has changed. */
     default void nameResolved(String address, int hosts) {}
 
-    /** Called when a node that belongs to a cluster has contacted this node from {@code host:port}, and this node belongs to none. */
+    /**
+     * Called when a member of a cluster has contacted this node from {@code host:port}, while this node belongs to no
+     * cluster.
+     */
     default void clusterFound(String place) {}
 
     /**
-     * Called together with {@link #clusterFound}, and for a greeting of a member outside the view. Frames can be sent to that node, even if it is
-     * not in the view.
+     * Called when a cluster member has contacted this node: together with {@link #clusterFound}, or on a greeting from
+     * a member outside the JGroups view. Frames can be sent to that member even if it is not in the view.
      */
     default void memberReached(NodeId member) {}
 
@@ -44,7 +47,10 @@ public interface ChannelListener {
     /** Called when another process already uses the id of this node; the message contains both addresses. */
     default void duplicateNodeFound(String message) {}
 
-    /** Called when the peer or its host has closed the connection of a node, so its process may have ended. */
+    /**
+     * Called when a node's connection was closed by the node or its host, which suggests that its process may have
+     * exited.
+     */
     void connectionClosed(NodeId node);
 
     /** Returns the encoded status for a client that is not a node; empty if there is no status yet. */
@@ -53,9 +59,10 @@ public interface ChannelListener {
     }
 
     /**
-     * Called when a client, possibly unauthenticated, reports that a process has ended.
+     * Called when a client, possibly unauthenticated, reports that a process has exited.
      *
-     * @param secret 64 hexadecimal digits; valid proof if their digest is the one that the process has published
+     * @param secret 64 hexadecimal digits; they prove the exit if their digest matches the digest that the process
+     *     published
      */
     default void exitNoticeReceived(String secret) {}
 

@@ -24,12 +24,13 @@ import org.jgroups.View;
 import org.jgroups.stack.IpAddress;
 
 /**
- * Uses a JGroups channel of the embedding application.
+ * A link that uses a JGroups channel of the embedding application.
  *
- * <p>Its receiver is replaced; nothing else is changed, and the channel is neither connected nor closed here. Its stack needs a membership
- * protocol (GMS), discovery, merging (MERGE3) and its own failure detection. Suspicions are not forwarded to it, and the end of a process
- * is noticed only as fast as its stack does. Flow control and retransmission in the stack have no effect, because frames are flagged to bypass them.
- * Separate queues protect callers from a transport that blocks.
+ * <p>This class replaces the channel's receiver and changes nothing else; it neither connects nor closes the channel.
+ * The channel's stack needs a membership protocol (GMS), discovery, merging (MERGE3) and its own failure detection.
+ * AWA's suspicions are not forwarded to the stack, and a process exit is detected only as quickly as the stack detects
+ * it. Flow control and retransmission in the stack have no effect, because frames are flagged to bypass them. Separate
+ * queues protect callers from a transport that blocks.
  */
 final class HostChannel implements FrameLink {
 

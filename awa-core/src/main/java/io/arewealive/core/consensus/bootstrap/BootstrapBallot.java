@@ -29,8 +29,8 @@ final class BootstrapBallot {
     }
 
     /**
-     * Counts a promise. Once a majority has promised, returns what to propose: the choice accepted last, because it may have been chosen already,
-     * or else this node's own one.
+     * Counts a promise. Once a majority has promised, returns the choice to propose: the most recently accepted choice,
+     * because it may already have been chosen, or else this node's own choice.
      */
     Optional<Choice> promised(String voter, Promise promise, Choice own) {
         if (!promise.ballot().equals(ballot) || proposed.isPresent()) {

@@ -29,27 +29,29 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Lets the configured nodes agree on the one that bootstraps their cluster. It never chooses two, even if messages are lost, duplicated or
- * delayed, nodes crash or the network is partitioned. The protocol is single-decree Paxos ("Paxos Made Simple"); the chosen value is the
- * bootstrap node and the cluster id.
+ * Lets the configured nodes agree on which of them bootstraps their cluster. It never chooses two nodes, even if
+ * messages are lost, duplicated or delayed, nodes crash or the network is partitioned. The protocol is single-decree
+ * Paxos ("Paxos Made Simple"); the chosen value is the bootstrap node and the cluster id.
  *
  * <ol>
- *   <li>A node that finds itself in the list announces that repeatedly to all reachable nodes.
- *   <li>When more than half of the list is present and no member of a cluster has been heard, the first present node of the list asks for
- *       promises. Another node does so if that has no result.
- *   <li>With promises from more than half of the list, the node proposes the choice that one of them accepted last. Only if there is none does it
- *       propose itself.
- *   <li>A choice accepted by more than half of the list is final. The chosen node bootstraps the cluster on its disk before any node can join;
- *       all others join.
+ *   <li>A node that finds its own address in the list repeatedly announces itself to all reachable nodes.
+ *   <li>When more than half of the listed nodes are present and no member of a cluster has been seen, the first present
+ *       node in the list asks for promises. If that attempt fails, another node tries.
+ *   <li>With promises from more than half of the list, the node proposes the most recent choice that any of these nodes
+ *       has accepted. It proposes itself only if there is no such choice.
+ *   <li>A choice accepted by more than half of the list is final. The chosen node bootstraps the cluster on its disk
+ *       before any node can join, and all other nodes then join.
  * </ol>
  *
- * <p>Promises, acceptances and ballot numbers are on disk before they are sent, so none is ever used twice. Places in the list are counted, not
- * nodes: a place claimed by two nodes counts for neither. If the chosen node is permanently lost before others have joined, no other node may
- * replace it; {@link #waitsFor} then returns it.
+ * <p>Promises, acceptances and ballot numbers are on disk before they are sent, so none is ever used twice. Votes
+ * belong to positions in the list, not to nodes: a position that two nodes claim counts for neither. If the chosen node
+ * is permanently lost before others have joined, no other node may replace it; {@link #waitsFor} then returns it.
  *
- * <p>If a number of nodes is expected behind a DNS name, each node has a vote, and that number of votes decides, or more than half of the name's
- * hosts if that is more. Two such sets overlap unless twice the expected number of nodes run and the name shows only some of them. Called from
- * the node's loop only.
+ * <p>If an expected number of nodes is configured for a DNS name, each node has its own vote. The quorum is then the
+ * expected number, or more than half of the name's hosts if that is greater. Any two quorums overlap, unless twice the
+ * expected number of nodes are running and the name resolves to only some of them.
+ *
+ * <p>Called from the node's loop only.
  */
 public final class BootstrapConsensus {
 
@@ -106,7 +108,10 @@ public final class BootstrapConsensus {
         updateMajority();
     }
 
-    /** Sets the number of hosts to which an address in the list resolves. An expected node takes part only once it knows that. */
+    /**
+     * Sets the number of hosts to which an address in the list resolves. If an expected number of nodes is configured,
+     * this node takes part in the bootstrap only after it knows the number of hosts.
+     */
     public void nameResolved(String address, int hosts) {
         if (members.expected().isPresent() && members.places().contains(address.toLowerCase(Locale.ROOT))) {
             resolvedHosts.put(address, hosts);
@@ -120,8 +125,9 @@ public final class BootstrapConsensus {
     }
 
     /**
-     * Notes that a member of a cluster was heard. A listed node then only joins, until its next start. An expected node does so until the
-     * cluster has been silent for a while, because all its instances may have been replaced.
+     * Records that this node has heard from a member of an existing cluster. With a fixed list of nodes, this node then
+     * only tries to join until it restarts. With an expected number of nodes, it may bootstrap again after the cluster
+     * has been silent for a while, because all of the cluster's instances may have been replaced.
      */
     public void clusterSeen() {
         clusterSeen = true;
@@ -133,12 +139,12 @@ public final class BootstrapConsensus {
         return chosen.filter(choice -> choice.bootstrapNode().equals(self)).isPresent();
     }
 
-    /** Returns the chosen node while it is unreachable; empty if it is this node. */
+    /** Returns the node that was chosen to bootstrap the cluster, if it is another node and is unreachable. */
     public Optional<NodeId> waitsFor() {
         return chosen.map(Choice::bootstrapNode).filter(node -> !node.equals(self) && !view.contains(node));
     }
 
-    /** Returns whether the list contains an address of this node. */
+    /** Returns true if the list contains an address of this node, or stands for an expected number of nodes. */
     public boolean isListed() {
         return place.isPresent() || members.expected().isPresent();
     }
@@ -240,7 +246,9 @@ public final class BootstrapConsensus {
         }
     }
 
-    /** Gives the attempt of another node time to finish. */
+    /**
+     * Postpones this node's next attempt if the ballot is another node's, so that the other attempt has time to finish.
+     */
     private void yieldTo(Ballot ballot) {
         highestRound = Math.max(highestRound, ballot.round());
         if (!ballot.by().equals(self)) {
@@ -253,7 +261,8 @@ public final class BootstrapConsensus {
             effects.add(new Effect.StorePromise(++lastWrite, acceptor.promise()));
         }
         delayedReplies.add(new DelayedReply(
-                lastWrite, to, answer.word())); // an unchanged promise may still be in the process of being written too
+                // Wait for the last write even if the promise is unchanged, because it may not be on disk yet.
+                lastWrite, to, answer.word()));
         sendDurableReplies();
     }
 
@@ -292,7 +301,8 @@ public final class BootstrapConsensus {
         receive(
                 self,
                 place.orElseThrow(),
-                new Prepare(ballots.ballot())); // the other nodes are asked once the ballot is on this disk
+                // The other nodes are asked only after the ballot is on this node's disk.
+                new Prepare(ballots.ballot()));
     }
 
     private void propose(Propose proposal) {
@@ -300,7 +310,10 @@ public final class BootstrapConsensus {
         receive(self, place.orElseThrow(), proposal);
     }
 
-    /** When a majority becomes present, the first node of the list starts an attempt immediately and the others wait. */
+    /**
+     * Schedules the first attempt when a majority has become present. The first present node in the list starts
+     * immediately, and the other nodes wait.
+     */
     private void updateMajority() {
         boolean now = mayAttempt();
         if (now && !hadMajority) {
@@ -327,7 +340,7 @@ public final class BootstrapConsensus {
         return number >= 0 && number < members.places().size();
     }
 
-    /** Returns whether a vote is claimed by exactly one node, as far as was heard recently. */
+    /** Returns true if exactly one node has recently claimed this vote. */
     private boolean isUnique(String voter) {
         return claimedVotes().filter(voter::equals).count() == 1;
     }

@@ -13,9 +13,9 @@ import java.util.UUID;
 /**
  * The configured nodes that bootstrap a cluster together.
  *
- * @param places their addresses without duplicates, in an order that does not depend on the configuration
+ * @param places their addresses, without duplicates and sorted, so that the configured order does not matter
  * @param expected if present, the addresses stand for any number of nodes, and this many of them must agree
- * @param promise what this node has promised already
+ * @param promise this node's stored Paxos promise
  */
 public record BootstrapMembers(List<String> places, Optional<Integer> expected, BootstrapPromise promise) {
 
@@ -40,12 +40,15 @@ public record BootstrapMembers(List<String> places, Optional<Integer> expected, 
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns how many votes decide, if the addresses resolve to this number of hosts. */
+    /** Returns the number of votes required for a decision, if the addresses resolve to this number of hosts. */
     int quorum(int resolvedHosts) {
         return expected.map(count -> Math.max(count, resolvedHosts / 2 + 1)).orElse(places.size() / 2 + 1);
     }
 
-    /** Returns whose vote a node casts: that of its place in the list, or its own if the list does not name single nodes. */
+    /**
+     * Returns the name under which a node's vote is counted: its address in the list, or its node id if the list does
+     * not name individual nodes.
+     */
     String voterOf(NodeId node, int place) {
         return expected.isPresent() ? node.toString() : places.get(place);
     }

@@ -1,4 +1,7 @@
-/** Lets configured nodes without a cluster agree on the one that bootstraps it. Deterministic: no I/O, no clock, no threads. */
+/**
+ * Lets configured nodes without a cluster agree on which of them bootstraps the cluster. Deterministic: no I/O, no
+ * clock, no threads.
+ */
 @NullMarked
 package io.arewealive.core.consensus.bootstrap;
 

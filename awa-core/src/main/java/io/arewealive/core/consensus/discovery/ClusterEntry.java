@@ -7,26 +7,31 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * The entry that states which cluster, and which epoch of it, may work under a name.
+ * The entry in the discovery table that states which cluster id and epoch may operate under a cluster name.
  *
- * @param tokenFloor a fencing token that the cluster has reached; a later epoch begins far above it, whatever the clocks say
- * @param stoppedMillis when the last instance stopped cleanly, unless the cluster may have worked since. Earlier versions drop it
+ * @param tokenFloor a fencing token that the cluster has reached; a later epoch starts far above it, regardless of the
+ *     clocks
+ * @param stoppedMillis when the last instance stopped cleanly; empty if the cluster may have run since. Earlier
+ *     versions drop this value
  */
 public record ClusterEntry(UUID clusterId, Epoch epoch, long tokenFloor, OptionalLong stoppedMillis) {
-    /** The key of its row. */
+    /** The key of this entry's row in the discovery table. */
     public static final String KEY = "cluster";
 
-    /** Creates the entry of a cluster that may be working. */
+    /** Creates the entry of a cluster that may be running, and so has no stop time. */
     public ClusterEntry(UUID clusterId, Epoch epoch, long tokenFloor) {
         this(clusterId, epoch, tokenFloor, OptionalLong.empty());
     }
 
-    /** Returns the entry among these rows. */
+    /** Returns the cluster entry among the given rows, if there is one. */
     public static Optional<ClusterEntry> in(List<DiscoveryRow> rows) {
         return DiscoveryRow.find(rows, KEY).map(ClusterEntry::of);
     }
 
-    /** Returns the change that sets the time of the stop in these rows; empty if they already have it. */
+    /**
+     * Returns the row change that sets the stop time of the cluster entry. Returns empty if the rows contain no cluster
+     * entry, or if it already has this stop time.
+     */
     public static Optional<RowChange> changeStop(List<DiscoveryRow> rows, OptionalLong millis) {
         return DiscoveryRow.find(rows, KEY)
                 .filter(row -> !of(row).stoppedMillis.equals(millis))
@@ -38,7 +43,7 @@ public record ClusterEntry(UUID clusterId, Epoch epoch, long tokenFloor, Optiona
                                 of(row).withStop(millis).content())));
     }
 
-    /** Returns a copy with another time of the stop. */
+    /** Returns a copy with a different stop time. */
     public ClusterEntry withStop(OptionalLong millis) {
         return new ClusterEntry(clusterId, epoch, tokenFloor, millis);
     }

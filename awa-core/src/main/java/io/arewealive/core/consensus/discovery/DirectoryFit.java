@@ -11,7 +11,7 @@ public enum DirectoryFit {
     FITS,
     /** The table is more up to date, so the directory does not replace its log. However, the directory may conflict with that log. */
     STALE,
-    /** The directory was continued elsewhere, and would destroy writes in the table. */
+    /** The directory's log was continued elsewhere, so using the directory would destroy writes in the table. */
     FOREIGN;
 
     /** Compares the log and the lineage of a directory with the table. */
@@ -39,7 +39,11 @@ public enum DirectoryFit {
         return !isOtherTable || isUnchangedSinceDeparture || own.contains(stored.get()) ? FITS : FOREIGN;
     }
 
-    /** @param departure where the directory left this table, if it is returning from another one */
+    /**
+     * Classifies a directory whose log is less up to date than the table's log.
+     *
+     * @param departure the log position at which the directory left this table, if it is returning from another table
+     */
     private static DirectoryFit ofOlderLog(LogOutline own, LogOutline stored, Optional<LogPosition> departure) {
         if (stored.lacksCommitOf(own)) {
             return departure.isPresent() ? FOREIGN : STALE;
@@ -48,7 +52,10 @@ public enum DirectoryFit {
         return wasContinuedElsewhere && !stored.contains(own) ? STALE : FITS;
     }
 
-    /** Detects a directory that was continued against a copy of the table, which has the same mark. */
+    /**
+     * Returns true if the directory lacks a committed entry of the table's log. This detects a directory that was used
+     * with a copy of the table, which the lineage cannot reveal because a copy has the same mark.
+     */
     private static boolean lacksCommit(LogOutline own, Optional<Lineage> lineage, LogOutline stored) {
         Optional<LogOutline> sameEpoch = own.epoch().equals(stored.epoch())
                 ? Optional.of(own)

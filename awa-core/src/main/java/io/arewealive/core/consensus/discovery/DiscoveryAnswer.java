@@ -21,6 +21,6 @@ public sealed interface DiscoveryAnswer {
     /** The outcome is unknown: the changes may have been made, or may still be made later. */
     record Failed(String reason) implements DiscoveryAnswer {}
 
-    /** Like {@link Failed}, because the table must not be used as it is. */
+    /** The request failed because the table is not safe to use in its current state. Otherwise like {@link Failed}. */
     record Unsafe(Problem problem) implements DiscoveryAnswer {}
 }

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * @param content one line of ASCII text
  */
 public record DiscoveryRow(String key, long revision, String content) {
-    /** The key of the row with the keys of the cluster. */
+    /** The key of the row that holds the cluster's TLS keys. */
     public static final String KEYS = "keys";
 
-    /** Precedes the id of the cluster in the key of its tie-breaker. */
+    /** The prefix of the key of a tie-breaker row. The cluster id follows it. */
     public static final String TIE_BREAKER_PREFIX = "tie-breaker/";
 
     private static final String FORMAT = "1";
@@ -29,13 +29,13 @@ public record DiscoveryRow(String key, long revision, String content) {
         return rows.stream().filter(row -> row.key().equals(key)).findFirst();
     }
 
-    /** Encodes values without spaces as the content of a row. */
+    /** Encodes values as the content of a row. The values must not contain spaces. */
     public static String contentOf(Object... values) {
         return Stream.of(values).map(String::valueOf).collect(Collectors.joining(" ", FORMAT + " ", ""));
     }
 
     /**
-     * Decodes what {@link #contentOf} has encoded. Later versions may append values.
+     * Decodes content that {@link #contentOf} produced. Later versions may append values.
      *
      * @throws IllegalArgumentException if the content has another format
      */

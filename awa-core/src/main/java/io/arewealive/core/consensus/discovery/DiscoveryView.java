@@ -13,10 +13,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a node has observed of the discovery table and of the nodes in it.
+ * This node's observations of the discovery table and of the nodes in it.
  *
- * <p>No clocks of different hosts are compared: this node measures for how long it has seen the same revision of a row. Time during which
- * it could not read the table does not count, because the others may have been unable to write it. Not thread-safe.
+ * <p>Clocks of different hosts are never compared. Instead, this node measures how long it has seen the same revision
+ * of a row. Time during which it could not read the table does not count, because the other nodes may have been unable
+ * to write to the table. Not thread-safe.
  */
 public final class DiscoveryView {
     private static final int MAX_SENDERS = 4_096;
@@ -94,7 +95,7 @@ public final class DiscoveryView {
         isContinuous = false;
     }
 
-    /** Returns whether the last request has succeeded. */
+    /** Returns true if the latest attempt to read the table succeeded. */
     public boolean isCurrent() {
         return isContinuous;
     }
@@ -118,7 +119,10 @@ public final class DiscoveryView {
         return cluster.map(this::headOf);
     }
 
-    /** Returns a blank head if the stored one belongs to another epoch, as after an earlier version has formed the cluster again. */
+    /**
+     * Returns the log head for the given cluster entry. The head is blank if the stored head belongs to another cluster
+     * or epoch, as happens after an earlier version has formed the cluster again.
+     */
     public LogHead headOf(ClusterEntry entry) {
         return storedHead
                 .filter(head -> head.clusterId().equals(entry.clusterId())
@@ -135,12 +139,15 @@ public final class DiscoveryView {
         return head().filter(head -> head.log().hasContent()).isPresent();
     }
 
-    /** Returns the outline of that log. */
+    /** Returns the outline of the registered cluster's log in the database, if there is one. */
     public Optional<LogOutline> log() {
         return head().map(LogHead::log).filter(StoredLog::hasContent).map(LogOutline::of);
     }
 
-    /** Returns whether the log in the database is, or was before its removal, more up to date than a log that ends at this position. */
+    /**
+     * Returns true if the database's log is more up to date than a log that ends at the given position. If the
+     * database's log has been cleared, its last position is compared.
+     */
     public boolean isAhead(Epoch epoch, long lastIndex, long lastTerm) {
         return head().filter(head -> head.log().isAfter(epoch, lastIndex, lastTerm))
                 .isPresent();
@@ -154,17 +161,17 @@ public final class DiscoveryView {
         return lineageRevision;
     }
 
-    /** Returns since when the head has been unchanged. */
+    /** Returns the time since which this node has seen the log head unchanged. */
     public long headSinceNanos() {
         return headSinceNanos;
     }
 
-    /** Returns the row with the keys of the cluster if it has disappeared. */
+    /** Returns the last known row with the cluster's TLS keys, if that row has disappeared from the table. */
     public Optional<DiscoveryRow> lostKeys() {
         return hasKeys ? Optional.empty() : keys;
     }
 
-    /** Returns the nodes that have reported a quorum after this time. */
+    /** Returns the nodes that have rewritten their entry after the given time, and report that they have a quorum. */
     public Stream<InstanceEntry> workingSince(long nanos) {
         return instances.values().stream()
                 .filter(observed -> observed.sinceNanos() - nanos > 0 && observed.sinceNanos() != continuousSinceNanos)
@@ -210,7 +217,7 @@ public final class DiscoveryView {
         return heard != null && isRecent(heard);
     }
 
-    /** Returns whether a node of a cluster is running whose state the table does not show. */
+    /** Returns true if this node has recently heard from a cluster member that has no up-to-date entry in the table. */
     boolean hearsUnregisteredNode() {
         return heardNanos.entrySet().stream()
                 .anyMatch(heard -> isRecent(heard.getValue()) && !isRenewed(heard.getKey()));

@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Several rows with the same key, as in a table without its primary key.
+ * Several rows with the same key, which can occur in a table that lacks its primary key.
  *
- * @param versions those of them that differ
+ * @param versions the distinct rows with this key
  */
 public record DuplicateRows(String key, List<DiscoveryRow> versions) {
     private static final Comparator<LogHead> HEADS = Comparator.comparingLong(
@@ -20,7 +20,10 @@ public record DuplicateRows(String key, List<DiscoveryRow> versions) {
             .thenComparingLong(head -> head.epoch().number())
             .thenComparingLong(LogHead::term);
 
-    /** A recorded stop lets jobs catch up, which is unsafe if the cluster has worked since. */
+    /**
+     * Orders cluster entries from oldest to newest. An entry without a stop time counts as newer, because a recorded
+     * stop lets jobs catch up on missed runs, which is unsafe if the cluster has run since.
+     */
     private static final Comparator<ClusterEntry> CLUSTERS = Comparator.comparingLong(
                     (ClusterEntry entry) -> entry.epoch().number())
             .thenComparingLong(ClusterEntry::tokenFloor)
@@ -36,14 +39,18 @@ public record DuplicateRows(String key, List<DiscoveryRow> versions) {
                 .toList();
     }
 
-    /** Returns the revisions that can be deleted without a loss; empty if the rows are not versions of the same data. */
+    /**
+     * Returns the revisions of the rows that can be deleted without losing data. Returns empty if the rows are not
+     * versions of the same data.
+     */
     public Optional<List<Long>> outdatedRevisions() {
         try {
             if (count(this::origin) > 1) {
                 return Optional.empty();
             }
             if (count(DiscoveryRow::revision) < versions.size()) {
-                // A tie-breaker without a record has only a random mark, and is inserted again.
+                // Rows with the same revision can only be deleted together. That is safe for a tie-breaker without a
+                // record, which has only a random mark and is inserted again.
                 boolean isBlank = key.startsWith(DiscoveryRow.TIE_BREAKER_PREFIX)
                         && versions.stream().allMatch(row -> row.revision() == 1);
                 return isBlank ? Optional.of(List.of(1L)) : Optional.empty();
@@ -70,7 +77,10 @@ public record DuplicateRows(String key, List<DiscoveryRow> versions) {
         };
     }
 
-    /** Only the revisions of a tie-breaker increase; the others are random. */
+    /**
+     * Returns a comparator that orders the versions from oldest to newest. It compares their content where possible,
+     * because only a tie-breaker's revisions increase; all other revisions are random.
+     */
     private Comparator<DiscoveryRow> age() {
         if (InstanceEntry.isStoredIn(versions.get(0))) {
             return Comparator.comparing(row -> InstanceEntry.of(row).progress(), InstanceEntry.Progress.ORDER);

@@ -10,21 +10,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a node without a quorum may form the cluster: for the first time, or again in a new epoch. If several nodes may, a
- * conditional write of the {@link ClusterEntry} selects one.
+ * Decides whether a node without a quorum may form the cluster, either for the first time or again in a new epoch. If
+ * several nodes may do so, a conditional write of the {@link ClusterEntry} selects one of them.
  *
  * @param recover whether a cluster may continue without the data of its lost quorum
- * @param hasJoinAddresses whether a cluster that has never registered may exist at configured addresses
+ * @param hasJoinAddresses whether {@code awa.join} is set, so that a cluster that never registered in the table may
+ *     exist at those addresses
  */
 public record FormationRules(boolean recover, boolean hasJoinAddresses) {
     /** Why a node does not form the cluster now, and what an operator can do. */
     public record Obstacle(String reason, String remedy) {}
 
     /**
-     * Returns why this node must wait; empty if it may form the cluster.
+     * Returns the reason why this node must wait, or empty if it may form the cluster.
      *
-     * @param voters the voters according to the log of this node
-     * @param usesDatabase whether the database is in the quorum. The claim then ends the former epoch there, and needs no consent
+     * @param voters the voters according to this node's log
+     * @param usesDatabase whether the database is in the quorum. If so, claiming a new epoch also stops the previous
+     *     epoch in the database, and needs no consent from an operator
      */
     public Optional<Obstacle> obstacle(DiscoveryView view, InstanceEntry own, Membership voters, boolean usesDatabase) {
         List<InstanceEntry> others = view.instances()

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The entry of a node. The node rewrites it several times within its timeout, to show that it is running.
+ * A node's entry in the discovery table. The node rewrites it several times within its timeout, to show that it is
+ * running.
  *
  * @param address {@code host:port}
- * @param permanent whether the node is expected to return with its data after a stop
+ * @param permanent whether the node is expected to return with its data after a shutdown
  * @param timeout how long the entry must be unchanged before the node may count as gone
  * @param quorum whether the node is in contact with a quorum
  * @param name the name of the node; empty in the entries of earlier versions
@@ -29,13 +30,16 @@ public record InstanceEntry(
         long incarnation) {
     private static final String KEY_PREFIX = "node/";
 
-    /** A node stops after half of the timeout, and its leases must end well within the other half. */
+    /**
+     * The minimum discovery timeout, in lease durations. A node that loses the database stops its work after half of
+     * the timeout, and its leases must expire well within the other half.
+     */
     private static final int MIN_LEASES_PER_TIMEOUT = 3;
 
     /**
-     * The data that a node has. The node with the greatest progress starts the next epoch.
+     * Describes how up to date a node's data is. The node with the greatest progress starts the next epoch.
      *
-     * @param epoch the number of the epoch of its log
+     * @param epoch the epoch number of the node's log
      * @param member whether the node has caught up in that epoch and has not left since
      */
     public record Progress(long epoch, boolean member, long commit, long lastIndex) {
@@ -52,7 +56,7 @@ public record InstanceEntry(
         }
     }
 
-    /** Returns the shortest timeout of a node that uses this lease. */
+    /** Returns the minimum discovery timeout for a node that uses this lease duration. */
     public static Duration timeoutFor(Duration lease) {
         return lease.multipliedBy(MIN_LEASES_PER_TIMEOUT);
     }
@@ -89,8 +93,9 @@ public record InstanceEntry(
     }
 
     /**
-     * Returns the change with which a permanent node withdraws its claim to a quorum when it stops, if it was the last leader. Its row remains, so an
-     * instance that cannot reach it would otherwise mistake the stop for a pause.
+     * Returns the row change that clears the quorum flag of a stopping permanent node, if it was the last leader and
+     * other instances are registered. The node's row stays in the table, so an instance that cannot reach the node
+     * would otherwise mistake the shutdown for a pause.
      */
     public static Optional<RowChange> resignation(List<DiscoveryRow> rows, NodeId node) {
         boolean wasLeader = DiscoveryRow.find(rows, LogCodec.HEAD)

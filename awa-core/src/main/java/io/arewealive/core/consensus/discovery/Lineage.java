@@ -22,13 +22,15 @@ import java.util.stream.Stream;
  */
 public record Lineage(long mark, List<Departure> departures, List<LogPosition> epochEnds) {
 
-    /** The key of its row. */
+    /** The key of the lineage row in the discovery table. */
     public static final String KEY = "lineage";
 
     /** The length limit of each list, which keeps the row below 2,000 characters. The oldest items are dropped. */
     private static final int MAX_ITEMS = 8;
 
-    /** The log ended at this position when it was moved out of the table with this mark. */
+    /**
+     * Records that the log ended at {@code position} when it was moved out of the table that {@code mark} identifies.
+     */
     public record Departure(long mark, LogPosition position) {}
 
     /** Sorts and limits the lists, and keeps only the latest position for each table and each epoch. */
@@ -47,7 +49,7 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
         Set<Object> seen = new HashSet<>();
         List<T> kept = new ArrayList<>();
         Comparator<T> order = Comparator.comparing(position, LogPosition.ORDER.reversed());
-        // The second criterion makes all nodes compute the same row.
+        // Break ties by the string form, so that all nodes compute the same row.
         for (T item : items.sorted(order.thenComparing(Object::toString)).toList()) {
             if (kept.size() < MAX_ITEMS && seen.add(key.apply(item))) {
                 kept.add(item);
@@ -56,7 +58,12 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
         return List.copyOf(kept);
     }
 
-    /** Returns this lineage of a table after it has received a log that has the given lineage and ends at the given position. */
+    /**
+     * Returns the lineage of this table after it has received a log from another table.
+     *
+     * @param origin the lineage of the received log
+     * @param end the last position of the received log
+     */
     public Lineage receiving(Lineage origin, LogPosition end) {
         List<Departure> all = new ArrayList<>(departures);
         all.addAll(origin.departures);
@@ -67,7 +74,7 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
                 Stream.concat(epochEnds.stream(), origin.epochEnds.stream()).toList());
     }
 
-    /** Returns this lineage after a new epoch has begun with a log that ends at this position. */
+    /** Returns a copy that records the position at which the previous epoch's log ended when a new epoch began. */
     public Lineage withEpochEnd(LogPosition end) {
         return new Lineage(
                 mark,
@@ -103,7 +110,7 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
     }
 
     /**
-     * Decodes what {@link #content} has returned.
+     * Parses a line that {@link #content} produced.
      *
      * @throws IllegalArgumentException if the content is damaged
      */

@@ -5,7 +5,10 @@ import java.util.Map;
 
 /** The outcome of a {@link LogRequest}. */
 public sealed interface LogAnswer {
-    /** A change was attempted. */
+    /**
+     * The database has processed a write or a deletion. {@code isComplete} says whether the write was applied, or
+     * whether all blocks were deleted.
+     */
     record Done(boolean isComplete) implements LogAnswer {}
 
     /** The blocks that were read. */

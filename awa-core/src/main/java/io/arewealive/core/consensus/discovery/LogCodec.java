@@ -21,13 +21,14 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * The format of the head and the blocks of the log in the database: Base64 of the binary form and its CRC-32C.
+ * Encodes the head and the blocks of the log in the database, as Base64 of the binary form and its CRC-32C.
  *
- * <p>A compressed head ends with what changes most often, and its text is reversed. PostgreSQL omits the unchanged end of a row from its WAL, but not
- * an unchanged beginning that follows the changed revision.
+ * <p>A compressed head puts its most frequently changed fields last, and its text is then reversed so that they come
+ * first. The reason is that PostgreSQL omits the unchanged end of a row from its WAL, but not an unchanged beginning
+ * that follows the changed revision.
  */
 public final class LogCodec {
-    /** The key of the row of the head. */
+    /** The key of the head row. */
     public static final String HEAD = "log";
 
     private static final int ENTRIES = 1;
@@ -35,10 +36,10 @@ public final class LogCodec {
     private static final int COMPRESSED_ENTRIES = 3;
     private static final int MAX_CONTENT = 64 << 20;
 
-    /** Precedes a compressed head. It is not Base64, so earlier versions refuse the row. */
+    /** The marker that precedes a compressed head. It is not valid Base64, so earlier versions reject the row. */
     private static final String COMPRESSED = "z";
 
-    /** The commit index and a flag follow a compressed tail. */
+    /** The size of the commit index and the flag that follow a compressed tail, in bytes. */
     private static final int AFTER_TAIL = Long.BYTES + 1;
 
     private LogCodec() {}
@@ -66,7 +67,11 @@ public final class LogCodec {
         return new DiscoveryRow(HEAD, head.revision(), DiscoveryRow.contentOf(seal(out)));
     }
 
-    /** Throws an {@link IllegalArgumentException} if the row is damaged. */
+    /**
+     * Decodes the head row.
+     *
+     * @throws IllegalArgumentException if the row is damaged
+     */
     public static LogHead headOf(DiscoveryRow row) {
         return row.decode(values -> {
             String first = values.next();
@@ -84,7 +89,10 @@ public final class LogCodec {
         });
     }
 
-    /** Returns whether these rows of a cluster pass {@link io.arewealive.core.consensus.raft.LogWrite#checkOf} this head. */
+    /**
+     * Returns true if the rows of a cluster contain this head, and the head's owner is the only registered instance.
+     * This is the condition of {@link io.arewealive.core.consensus.raft.LogWrite#checkOf}.
+     */
     public static boolean passesCheck(Collection<DiscoveryRow> rows, LogHead head) {
         return rows.contains(rowOf(head))
                 && rows.stream()
@@ -95,8 +103,8 @@ public final class LogCodec {
     }
 
     /**
-     * Returns the number below which blocks may be deleted. It is lower than requested if the stored head still needs older blocks, because a restore
-     * or a failover has undone the write that replaced them.
+     * Returns the block number below which blocks may be deleted. It is lower than requested if the stored head still
+     * needs older blocks, because a database restore or failover has undone the write that replaced them.
      */
     public static long discardLimit(List<DiscoveryRow> rows, long requested) {
         return DiscoveryRow.find(rows, HEAD)
@@ -117,7 +125,11 @@ public final class LogCodec {
         return seal(write(out.u8(ENTRIES), (LogBlock.Entries) block));
     }
 
-    /** Throws an {@link IllegalArgumentException} if the text is damaged. */
+    /**
+     * Decodes a block.
+     *
+     * @throws IllegalArgumentException if the text is damaged
+     */
     public static LogBlock blockOf(String text) {
         return open(text, LogCodec::readBlock);
     }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Assembles the log of one head from its blocks, the latest first. Blocks never change, so a leader may continue the log meanwhile. */
+/**
+ * Assembles the log that a head row describes, by reading its blocks from newest to oldest. Blocks never change, so a
+ * leader may keep appending to the log during the download.
+ */
 public final class LogDownload {
     private final LogHead head;
     private final long baseIndex;
@@ -24,7 +27,11 @@ public final class LogDownload {
     private Membership membership = Membership.none();
     private LogBlock.Key nextPart;
 
-    /** @param knownIndex up to where this node has the log already */
+    /**
+     * Starts a download.
+     *
+     * @param knownIndex the index up to which this node already has the log
+     */
     public LogDownload(LogHead head, long knownIndex) {
         StoredLog.Snapshot stored = head.log().snapshot();
         boolean needsSnapshot = knownIndex < stored.index();
@@ -46,7 +53,9 @@ public final class LogDownload {
                 : Optional.of(nextPart).filter(key -> !key.equals(LogBlock.Key.NONE));
     }
 
-    /** Takes the blocks that are needed next. Returns false if there is none. */
+    /**
+     * Adds those of the given blocks that are needed next. Returns false if the next needed block is not among them.
+     */
     public boolean add(Map<LogBlock.Key, LogBlock> blocks) {
         Optional<LogBlock.Key> first = next();
         for (var block = first.map(blocks::get); block.isPresent(); block = next().map(blocks::get)) {

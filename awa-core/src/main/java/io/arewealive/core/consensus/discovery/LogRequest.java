@@ -3,14 +3,23 @@ package io.arewealive.core.consensus.discovery;
 import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.LogWrite;
 
-/** A request for the log in the database. */
+/** A request to read or change the log in the database. */
 public sealed interface LogRequest {
-    /** Answered by {@link LogAnswer.Done} with whether the head is now that of the write. */
+    /**
+     * Writes to the log. Answered by {@link LogAnswer.Done}, which says whether the database now has the head of this
+     * write.
+     */
     record Write(LogWrite write) implements LogRequest {}
 
-    /** Answered by {@link LogAnswer.Blocks} with this block, if it exists, and some that precede it. */
+    /**
+     * Reads blocks. Answered by {@link LogAnswer.Blocks} with the given block, if it exists, and some of the blocks
+     * before it.
+     */
     record Read(LogBlock.Key last) implements LogRequest {}
 
-    /** Deletes some of the blocks with lower numbers. Answered by {@link LogAnswer.Done} with whether none is left. */
+    /**
+     * Deletes some of the blocks with numbers below {@code firstNeeded}. Answered by {@link LogAnswer.Done}, which says
+     * whether all of them are gone.
+     */
     record Discard(long firstNeeded) implements LogRequest {}
 }

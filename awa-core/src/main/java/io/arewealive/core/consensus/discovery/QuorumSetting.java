@@ -8,7 +8,7 @@ public enum QuorumSetting {
     MIXED,
     INSTANCES;
 
-    /** Returns the rule for this number of voters. */
+    /** Returns the quorum rule for this number of voters. */
     public QuorumRule ruleFor(int voters) {
         if (this == INSTANCES) {
             return QuorumRule.MAJORITY;

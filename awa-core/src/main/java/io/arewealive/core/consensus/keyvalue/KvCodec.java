@@ -10,7 +10,7 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Operator;
 import java.time.Duration;
 
-/** The binary form of writes to the key-value store. Numbers are never reused. */
+/** Encodes and decodes writes to the key-value store. Their command numbers are never reused. */
 public final class KvCodec {
 
     /** The first command number that is reserved for writes. */
@@ -116,7 +116,7 @@ public final class KvCodec {
 
     private static KvWrite readOneOfMany(WireReader in) {
         int number = in.u8();
-        if (number == 71) { // prevents unlimited recursion
+        if (number == 71) { // reject nested groups to prevent unlimited recursion
             throw new WireException("an atomic group of writes must not contain another one");
         }
         return read(number, in);

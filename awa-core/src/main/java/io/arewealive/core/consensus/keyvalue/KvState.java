@@ -35,28 +35,31 @@ public final class KvState implements KvView {
     /** Maximum number of active leases. */
     public static final int MAX_LEASES = 10_000;
 
-    /** The directory below {@code awa/} with the records of the holders of leaderships. */
+    /** The directory below {@code awa/} that records the holder of each leadership. */
     public static final String LEADERSHIPS = "leadership/";
 
-    /** The directory below {@code awa/} with the records of the holders of locks. */
+    /** The directory below {@code awa/} that records the holder of each lock. */
     public static final String LOCKS = "lock/";
 
-    /** The directory below {@code awa/} with the wall-clock times at which locks end. */
+    /** The directory below {@code awa/} that records the wall-clock time at which each lock expires. */
     public static final String LOCK_ENDS = "lock-end/";
 
-    /** The directory below {@code awa/} with the records of the callers that wait for locks. */
+    /** The directory below {@code awa/} that records the callers that are waiting for locks. */
     public static final String LOCK_WAITERS = "lock-waiter/";
 
     /** Maximum size of the keys below {@code awa/}, in bytes. Sufficient for thousands of small records. */
     public static final long MAX_OWN_BYTES = 8 << 20;
 
-    /** Approximate size of a key in addition to its name and value, in bytes. */
+    /** The approximate overhead of each key beyond its name and value, in bytes. */
     static final int OVERHEAD = 64;
 
-    /** Exact size of the same in a snapshot, in bytes. */
+    /** The exact overhead of each key in a snapshot, beyond its name and value, in bytes. */
     private static final int SNAPSHOT_OVERHEAD = 2 * Integer.BYTES + 2 * Long.BYTES;
 
-    /** Exceeds the number of leases that may have been granted after the copy from which a cluster continues. */
+    /**
+     * An upper bound on the number of lease grants that can be lost when a cluster continues from an older copy of its
+     * state.
+     */
     public static final long MAX_LOST_GRANTS = 1L << 30;
 
     private static final int MAX_KEYS = 10_000_000;
@@ -122,7 +125,8 @@ public final class KvState implements KvView {
     private CommandResult execute(List<KvWrite> writes, WriteContext context) {
         long granted = 0;
         long lease = 0;
-        for (KvWrite write : writes) { // a key may be bound to a lease that is granted later in the list
+        // Grant leases first, because a key may be bound to a lease that is granted later in the list.
+        for (KvWrite write : writes) {
             if (write instanceof KvWrite.Grant grant) {
                 granted = grant(grant.timeToLive(), context);
                 lease = granted;
@@ -152,7 +156,7 @@ public final class KvState implements KvView {
         }
     }
 
-    /** Returns why a write cannot be applied, except for the size of the store. */
+    /** Returns a refusal if a condition of the write is not met. The size limit of the store is checked separately. */
     private Optional<CommandResult> objection(KvWrite write) {
         if (write instanceof KvWrite.Put put) {
             return condition(put).or(() -> refuseMissingLease(put.lease()));
@@ -230,7 +234,7 @@ public final class KvState implements KvView {
         return Optional.of(CommandResult.not(Code.NO_MATCH, entry.revision(), message));
     }
 
-    /** Returns a refusal if the key was last written at another revision. */
+    /** Returns a refusal if the key's revision differs from the given one. Revision 0 matches a missing key. */
     private Optional<CommandResult> refuseOtherRevision(String key, long revision) {
         KvEntry entry = keys.get(key);
         if (entry == null) {
@@ -359,7 +363,7 @@ public final class KvState implements KvView {
         totals = totals.withLeases(leases.size(), lastLease);
     }
 
-    /** Renews the lease of a key with another duration, and writes the key again, if it has this revision. */
+    /** Renews the lease of a key with a different duration and rewrites the key, if the key has the given revision. */
     public CommandResult changeLease(String key, long revision, long millis, WriteContext context) {
         KvEntry entry = keys.get(key);
         Lease lease = entry == null ? null : leases.get(entry.lease());
@@ -401,12 +405,15 @@ public final class KvState implements KvView {
         return Optional.ofNullable(leases.get(number)).map(lease -> new Term(number, lease.millis, lease.renewals()));
     }
 
-    /** Returns whether the record of the holder of a leadership is bound to a lease. */
+    /** Returns true if a leadership's holder record is bound to the given lease. */
     public boolean holdsLeadership(long number) {
         return findBound(number, KvKeys.OWN + LEADERSHIPS).isPresent();
     }
 
-    /** Returns the name of the lock that is bound to a lease. An operator may have written an invalid one. */
+    /**
+     * Returns the name of the lock that is bound to the given lease. The name may be invalid if an operator wrote the
+     * key.
+     */
     public Optional<String> findLock(long number) {
         return findBound(number, KvKeys.OWN + LOCKS);
     }
@@ -434,16 +441,16 @@ public final class KvState implements KvView {
      */
     public record Term(long lease, long millis, long renewals) {}
 
-    /** Makes all further fencing tokens greater than the given one. */
+    /** Makes all future fencing tokens greater than the given token. */
     public void startTokensAfter(long token) {
         updateLeaseCount(Math.max(totals.lastLease(), token));
     }
 
     /**
-     * Makes future fencing tokens greater than any that may have been granted, after the cluster continues from a copy that may lack the
-     * latest grants.
+     * Makes future fencing tokens greater than any token that may have been granted. Called when the cluster continues
+     * from a copy of the state that may lack the latest grants.
      *
-     * @param floor future tokens are also greater than this
+     * @param floor future tokens are also greater than this value
      */
     public void raiseTokens(long floor) {
         updateLeaseCount(Math.max(totals.lastLease() + MAX_LOST_GRANTS, floor));
@@ -468,7 +475,7 @@ public final class KvState implements KvView {
         capture().accept(out);
     }
 
-    /** Captures the current state, which any thread can write later. */
+    /** Captures the current state, and returns a function that writes the captured state later, on any thread. */
     public Consumer<WireWriter> capture() {
         Totals now = totals;
         List<CapturedLease> terms = leases.values().stream()
@@ -525,7 +532,7 @@ public final class KvState implements KvView {
                 holder.keys.add(key);
             }
         }
-        // A skip list needs the fewest comparisons for a key at its front.
+        // Insert in descending order, because a skip list needs the fewest comparisons to insert a key at its front.
         descending.forEach(entry -> state.keys.put(entry.key(), entry));
         state.totals = new Totals(revision, count, bytes, ownBytes, state.leases.size(), lastLease);
         return state;

@@ -35,11 +35,11 @@ public interface KvView {
     /**
      * The size of the store.
      *
-     * @param revision number of changes applied so far
-     * @param keys number of keys
-     * @param bytes their size, except for keys below {@code awa/}
-     * @param ownBytes the size of the keys below {@code awa/}
-     * @param leases number of active leases
+     * @param revision the number of changes applied so far
+     * @param keys the number of keys
+     * @param bytes the total size of the keys outside {@code awa/}
+     * @param ownBytes the total size of the keys below {@code awa/}
+     * @param leases the number of active leases
      * @param lastLease the number of the latest lease
      */
     record Totals(long revision, int keys, long bytes, long ownBytes, int leases, long lastLease) {

@@ -19,30 +19,30 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The failure detector. Decides which nodes are online from the messages that this node received and from its own punctuality.
+ * The failure detector. It decides which nodes are online, based on the messages that this node has received and on
+ * this node's own delays.
  *
  * <ol>
  *   <li>A node is online while its messages arrive.
- *   <li>Silence for {@code suspect} makes a node suspect, and it is then asked directly. Silence for another {@code confirm} makes it offline,
- *       with the reason "unreachable".
- *   <li>After a closed connection, the node is probed immediately. If its host reports that no process listens at its port, its process has
- *       ended. A closed connection alone proves nothing.
- *   <li>Delays of this node itself, such as pauses or a lack of processor time, do not count as silence of others. For a while afterwards, all
- *       limits are extended by the delay (the idea of local health in Lifeguard, 2018).
- *   <li>In a large cluster, silence counts only for the nodes that this one monitors. The states of the others are set with {@link #adopt}.
- * </ol>
- *
- * Called from the node's loop only.
+ *   <li>Silence for {@code suspect} makes a node suspect, and it is then pinged directly. Silence for another {@code
+ *       confirm} makes it offline, with the reason "unreachable".
+ *   <li>When a node's connection closes, the node is probed immediately. If its host reports that no process listens at
+ *       its port, its process has exited. A closed connection alone proves nothing.
+ *   <li>This node's own delays, such as pauses or CPU starvation, do not count as silence of other nodes. For a while
+ *       afterward, all timeouts are extended by the delay (the idea of local health in Lifeguard, 2018).
+ *   <li>In a large cluster, silence counts only for the nodes that this node monitors. The states of the other nodes
+ *       are set with {@link #adopt}.
+ * </ol> Called from the node's loop only.
  */
 public final class FailureDetector {
 
-    /** The maximum extension of the limits, in multiples of {@code suspect}. */
+    /** The maximum extension of the timeouts after a delay of this node, in multiples of {@code suspect}. */
     private static final int MAX_EXTENSION = 4;
 
-    /** How long messages of a closed connection may still arrive from other threads. */
+    /** How long after a connection has closed its messages may still be delivered by other threads. */
     private static final long LATE_MESSAGE_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** How long messages of a process that has ended may still arrive after those of its successor. */
+    /** How long messages from an exited process may still arrive after messages from the restarted process. */
     private static final long OVERTAKEN_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final long EXTENSION_HALF_LIFE_NANOS = Duration.ofSeconds(2).toNanos();
@@ -85,9 +85,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Selects the nodes whose silence counts. Returns those that are expected to send messages and were not monitored before.
+     * Restricts monitoring to the selected nodes. Returns the newly monitored nodes that are online or suspect.
      *
-     * @param graceNanos after how long their silence begins to count
+     * @param graceNanos the delay before the silence of a newly monitored node starts to count
      */
     public List<NodeId> monitorOnly(Set<NodeId> selected, Now now, long graceNanos) {
         monitored.retainAll(selected);
@@ -96,14 +96,14 @@ public final class FailureDetector {
             Peer peer = peers.get(id);
             if (peer != null && monitored.add(id) && peer.isExpected()) {
                 peers.put(id, peer.silentFrom(now.nanos() + graceNanos));
-                allowanceNanos.remove(id); // it is from an earlier contact
+                allowanceNanos.remove(id); // the allowance dates from an earlier contact
                 added.add(id);
             }
         }
         return added;
     }
 
-    /** Sets how much longer than others a node may be silent. */
+    /** Sets the extra time that one node may be silent before it is suspected. */
     public void setAllowance(NodeId id, long nanos) {
         if (nanos > 0) {
             allowanceNanos.put(id, nanos);
@@ -112,27 +112,27 @@ public final class FailureDetector {
         }
     }
 
-    /** Sets how much longer than usual all nodes may be silent. */
+    /** Sets the extra time that all nodes may be silent before they are suspected. */
     public void setBackoff(long nanos) {
         backoffNanos = nanos;
     }
 
-    /** Returns how much longer than usual all nodes may be silent. */
+    /** Returns the extra time that all nodes may be silent before they are suspected. */
     public long backoffNanos() {
         return backoffNanos;
     }
 
-    /** Returns whether the silence of a node counts. */
+    /** Returns true if this node monitors the given node, so that its silence leads to suspicion. */
     public boolean isMonitored(NodeId id) {
         return monitored.contains(id);
     }
 
-    /** Returns the nodes whose silence counts, as a view that reflects later changes. */
+    /** Returns the monitored nodes, as a view that reflects later changes. */
     public Set<NodeId> monitoredNodes() {
         return Collections.unmodifiableSet(monitored);
     }
 
-    /** Returns the states of the nodes whose silence counts. */
+    /** Returns the states of the monitored nodes. */
     public List<Peer> monitoredPeers() {
         return peersOf(monitored);
     }
@@ -145,7 +145,10 @@ public final class FailureDetector {
         return all;
     }
 
-    /** Sets the state of a node to what other nodes have observed. Its silence counts after one more {@code suspect} time. */
+    /**
+     * Sets the state of a node as other nodes have observed it. The node's silence starts to count only after one more
+     * {@code suspect} interval.
+     */
     public Transition adopt(NodeId id, NodeState state, String reason, Now now) {
         Peer before = peer(id).orElseThrow();
         peers.put(
@@ -188,8 +191,8 @@ public final class FailureDetector {
     /**
      * Handles a message from a node.
      *
-     * @param proof whether the message replies to a request of this node. Other messages may have been in transit when the connection was closed,
-     *     so they prove nothing immediately afterwards
+     * @param proof whether the message is a reply to a request from this node. Other messages may have been in transit
+     *     when the connection closed, so just after a close they do not prove that the node is alive
      */
     public List<Transition> received(NodeId id, long incarnation, boolean proof, Now now) {
         Peer peer = peers.get(id);
@@ -224,7 +227,10 @@ public final class FailureDetector {
         return true;
     }
 
-    /** Handles the report of a node's host that no process listens at its port. It counts only after the connection was closed. */
+    /**
+     * Marks a node as offline because its host has reported that no process listens at its port. The report counts only
+     * after the node's connection has closed.
+     */
     public Optional<Transition> ended(NodeId id, Now now) {
         return peer(id).filter(peer -> peer.isExpected() && peer.isClosed())
                 .map(peer -> move(peer, NodeState.OFFLINE, OfflineReason.PROCESS_ENDED.text(), now));
@@ -241,8 +247,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Handles a missing reply to a direct request, while this node was able to receive it. The extension of limits after a delay of this node
-     * does not apply here: silence for {@code suspect} plus {@code confirm} is enough.
+     * Handles a direct request that got no reply although this node was able to receive one. The node becomes offline
+     * if it has been silent for {@code suspect} plus {@code confirm}. The timeout extension after a delay of this node
+     * does not apply here.
      */
     public Optional<Transition> unanswered(NodeId id, Now now) {
         long enough = timing.detection().toNanos();
@@ -251,7 +258,7 @@ public final class FailureDetector {
     }
 
     /**
-     * Checks all limits.
+     * Checks all timeouts and returns the resulting state changes.
      *
      * @param lateNanos how much later than requested this call is; 0 if it is on time
      */
@@ -271,7 +278,7 @@ public final class FailureDetector {
                 : due.stream().map(peer -> escalate(peer, now)).toList();
     }
 
-    /** Returns when {@link #tick} has to decide something next; {@code Long.MAX_VALUE} if never. */
+    /** Returns the next time at which {@link #tick} must be called, or {@code Long.MAX_VALUE} if there is none. */
     public long deadlineNanos(long nowNanos) {
         long extension = extension(nowNanos);
         long first = Long.MAX_VALUE;
@@ -337,8 +344,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Returns whether a message comes from a previous start of a node while the later one is still heard. If the later one has fallen silent, an
-     * older copy of its data directory has replaced it.
+     * Returns true if a message is a late arrival from an earlier incarnation of a node whose later incarnation was
+     * heard recently. If the later incarnation has gone silent, the message instead comes from an older copy of the
+     * data directory that has replaced it.
      */
     private static boolean isOvertaken(Peer peer, long incarnation, Now now) {
         return incarnation < peer.incarnation() && now.nanos() - peer.lastHeartbeatNanos() < OVERTAKEN_NANOS;

@@ -5,16 +5,17 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 
 /**
- * The state of another node as observed by this one; immutable.
+ * The state of another node as observed by this node. Immutable.
  *
  * @param permanent whether the node is expected to return after a graceful leave
  * @param reason why the node is in this state; empty if there is nothing to report
  * @param sinceMillis when the node entered this state, by the wall clock
- * @param incarnation the start of the node that was heard last; 0 if none
- * @param lastHeartbeatNanos when the node was last heard; meaningless if it never was
- * @param excusedNanos the part of the silence since then that does not count, because this node was delayed itself or did not monitor it
- * @param lastHeartbeatMillis when the node was last heard, by the wall clock; 0 if never
- * @param closedNanos when its connection was closed, if nothing was heard since; otherwise {@link #NOT_CLOSED}
+ * @param incarnation the incarnation in the node's latest message; 0 if none
+ * @param lastHeartbeatNanos when the node's latest message arrived; meaningless if none has
+ * @param excusedNanos the part of the silence since then that does not count, because this node was delayed itself or
+ *     was not monitoring the node
+ * @param lastHeartbeatMillis when the node's latest message arrived, by the wall clock; 0 if none has
+ * @param closedNanos when the node's connection closed, if no message has arrived since; otherwise {@link #NOT_CLOSED}
  */
 public record Peer(
         NodeId id,
@@ -28,14 +29,14 @@ public record Peer(
         long lastHeartbeatMillis,
         long closedNanos) {
 
-    /** Means that the connection is not known to be closed. */
+    /** The value of {@code closedNanos} if the connection is not known to be closed. */
     public static final long NOT_CLOSED = Long.MIN_VALUE;
 
     static Peer unknown(NodeId id, boolean permanent, long wallMillis) {
         return new Peer(id, permanent, NodeState.UNKNOWN, "not heard yet", wallMillis, 0, 0, 0, 0, NOT_CLOSED);
     }
 
-    /** Returns whether messages of the node are expected: it is online or suspect. */
+    /** Returns true if the node is expected to send messages, which means that it is online or suspect. */
     public boolean isExpected() {
         return state == NodeState.ONLINE || state == NodeState.SUSPECT;
     }
@@ -128,7 +129,7 @@ public record Peer(
                 closedNanos);
     }
 
-    /** Returns whether the node has stopped answering, although it is not known to have ended or left. */
+    /** Returns true if the node has stopped responding, although it is not known to have exited or left. */
     public boolean isSilent() {
         return state == NodeState.SUSPECT || NodeConditions.isUnreachable(state, reason);
     }

@@ -10,18 +10,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Selects the neighbours of a node on the ring of all nodes in the order of their ids. The ids are random, so the nodes of a rack or a site are
- * spread over the ring.
+ * Selects the neighbors that a node monitors, on a ring of all nodes ordered by id. The ids are random, so the nodes of
+ * a rack or a site are spread over the ring.
  *
- * <p>In each direction, the neighbours are the next node that is present and all absent ones before it, whose return is thus noticed. After
- * several losses in a row, as in a network partition, the selection looks further ahead, so that a long run of unreachable nodes is not found
- * one timeout at a time.
+ * <p>In each direction, the neighbors are the next live node and all absent nodes before it, so that their return is
+ * noticed. After several losses in a row, as in a network partition, the selection looks further ahead, so that a long
+ * run of unreachable nodes is not discovered one timeout at a time.
  */
 public final class Ring {
-    /** Up to this number of nodes, each one monitors all others and has a connection to each. */
+    /** In a cluster of up to this many nodes, each node monitors all others and has a connection to each of them. */
     public static final int MAX_SMALL_CLUSTER = 6;
 
-    /** A single loss is usually the failure of that node alone, which is not worth more connections. */
+    /**
+     * The number of lost neighbors from which a node monitors further nodes along the ring. A single loss is usually an
+     * isolated failure, which does not justify more connections.
+     */
     private static final int MIN_LOSSES_FOR_LOOKAHEAD = 2;
 
     private static final int LOOKAHEAD_PER_LOSS = 4;
@@ -29,20 +32,20 @@ public final class Ring {
 
     private Ring() {}
 
-    /** What is known about a node on the ring. */
+    /** This node's knowledge of whether another node on the ring is alive. */
     public enum Presence {
-        /** This node has just received a message from it. */
+        /** This node has recently received a message from the other node. */
         HEARD,
-        /** It counts as online, but this node has no recent evidence of its own. */
+        /** The other node counts as online, but this node has no recent evidence of its own. */
         PRESUMED,
-        /** This node has just observed its loss. */
+        /** This node has just observed the loss of the other node. */
         JUST_LOST,
-        /** It is not running, or has been unreachable for a while. */
+        /** The other node is not running, or has been unreachable for a while. */
         ABSENT
     }
 
     /**
-     * Returns the neighbours of a node.
+     * Returns the neighbors of a node.
      *
      * @param others all other nodes
      */
@@ -55,7 +58,7 @@ public final class Ring {
         return neighbours;
     }
 
-    /** Returns in each direction the given number of the nearest nodes that are eligible. */
+    /** Returns the {@code count} nearest eligible nodes in each direction. */
     public static Set<NodeId> nearest(
             NodeId self, NavigableSet<NodeId> others, Predicate<NodeId> isEligible, int count) {
         Set<NodeId> nearest = new TreeSet<>();
@@ -71,7 +74,7 @@ public final class Ring {
         return nearest;
     }
 
-    /** Returns the other nodes in the order in which a walk around the ring passes them, clockwise and anticlockwise. */
+    /** Returns two iterators over the other nodes, which walk around the ring clockwise and counterclockwise. */
     private static List<Iterator<NodeId>> directions(NodeId self, NavigableSet<NodeId> others) {
         return others.isEmpty() ? List.of() : List.of(around(self, others), around(self, others.descendingSet()));
     }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The binary form of rows and changes, which is hashed, sent and stored in snapshots. Changing it changes every hash, so it begins with a
- * format number.
+ * Encodes node table rows and changes for hashing, sending and storing in snapshots. The encoding of a change starts
+ * with a format number, because any modification of the format changes every hash.
  */
 public final class ChangeCodec {
 
@@ -122,7 +122,7 @@ public final class ChangeCodec {
         return out.toBytes();
     }
 
-    /** Reads a result of {@link #toStored} without decoding it. */
+    /** Reads the bytes of one change that {@link #toStored} encoded, without decoding them. */
     static Bytes nextStored(WireReader in) {
         return in.framed(MAX_BYTES, 2 * HASH_BYTES);
     }
@@ -167,7 +167,7 @@ public final class ChangeCodec {
                 .bool(node.pinned());
     }
 
-    /** Reads what {@link #writeNode} has written. */
+    /** Reads a row that {@link #writeNode} wrote. */
     public static Node readNode(WireReader in) {
         try {
             return new Node(
@@ -190,12 +190,12 @@ public final class ChangeCodec {
         out.i64(hash.high()).i64(hash.low());
     }
 
-    /** Reads what {@link #writeHash} has written. */
+    /** Reads a hash that {@link #writeHash} wrote. */
     public static ChangeHash readHash(WireReader in) {
         return new ChangeHash(in.i64(), in.i64());
     }
 
-    /** The first two codes equal the boolean that older versions write. */
+    /** Returns the code of a vote preference. Codes 0 and 1 match the boolean that earlier versions write. */
     private static int code(Votes votes) {
         return switch (votes) {
             case AUTO -> 0;

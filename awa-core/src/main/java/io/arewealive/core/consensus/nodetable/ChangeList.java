@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The stored changes of the node table, in ascending order and without gaps. Immutable, so that readers on all threads share it. Appending
- * a change copies at most one block, regardless of the length.
+ * The stored changes of the node table, in ascending order and without gaps. Immutable, so that readers on all threads
+ * can share it. Appending a change copies at most one block, regardless of the length of the list.
  *
- * <p>Changes are kept as a snapshot stores them: they are rarely read, and their objects would take most of the time and memory of a join.
+ * <p>Changes are kept in their encoded snapshot form, because they are rarely read, and decoding them would take most
+ * of the time and memory of a join.
  */
 public final class ChangeList {
 
@@ -37,7 +38,7 @@ public final class ChangeList {
         return new ChangeList(NONE, floor, floor + 1, 0);
     }
 
-    /** Reads what {@link #write} has written. The first change must have the version {@code floor + 1}. */
+    /** Reads a list that {@link #write} wrote. The first change must have the version {@code floor + 1}. */
     static ChangeList read(long floor, WireReader in) {
         int size = in.count(Integer.MAX_VALUE);
         Bytes[][] blocks = new Bytes[(size + BLOCK_SIZE - 1) / BLOCK_SIZE][];

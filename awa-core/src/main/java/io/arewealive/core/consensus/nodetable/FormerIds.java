@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ids that can no longer be used for a node: those of nodes that were expelled, that were replaced by another node, or that adopted a
- * reserved id. Above a limit, the oldest ones are forgotten. Called from the loop only.
+ * Tracks the node ids that can no longer be used, because the node was expelled, was replaced by another node, or
+ * adopted a reserved id. Above a limit, the oldest ids are forgotten. Called from the loop only.
  */
 final class FormerIds {
 
@@ -23,11 +23,11 @@ final class FormerIds {
     enum Reason {
         /** The row was deleted by force while the node was alive. An operator can admit the node again. */
         EXPELLED,
-        /** Another node has replaced it under the same name. */
+        /** Another node with the same name has replaced the node. */
         REPLACED
     }
 
-    /** A retired id's former name, and the reason. */
+    /** The name that the node with a retired id had, and the reason why the id was retired. */
     record RetiredId(String name, Reason reason) {}
 
     void retire(Node node, Reason reason) {
@@ -38,7 +38,10 @@ final class FormerIds {
         return Optional.ofNullable(retired.get(id));
     }
 
-    /** Admits the node again that was expelled last under this name, and returns its id; empty if there is none. */
+    /**
+     * Readmits the node that was most recently expelled under this name, and returns its id. Returns empty if there is
+     * no such node.
+     */
     Optional<NodeId> readmit(String name) {
         Optional<NodeId> last = Optional.empty();
         for (Map.Entry<NodeId, RetiredId> each : retired.entrySet()) {

@@ -74,7 +74,7 @@ public final class NodeTableState {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** Returns why the node with this id is no longer admitted; empty if it is. */
+    /** Returns the reason why the node with this id is no longer admitted, or empty if the id is not retired. */
     public Optional<String> refusal(NodeId id) {
         return formerIds.retired(id).map(was -> switch (was.reason()) {
             case EXPELLED ->
@@ -93,8 +93,9 @@ public final class NodeTableState {
     }
 
     /**
-     * Returns why an edit must not enter the log: it would give a node an invalid name or host. Existing nodes keep invalid ones. This is
-     * checked before an edit is submitted, not when it is applied, because there all versions must come to the same result.
+     * Returns an error message if an edit would give a node an invalid name or host. Existing nodes may keep their
+     * invalid names and hosts. This check runs before an edit is submitted, not when it is applied, because all
+     * versions must get the same result when they apply it.
      */
     public Optional<String> objectionTo(TableEdit edit) {
         try {
@@ -174,7 +175,10 @@ public final class NodeTableState {
                 formerIds.readmit(node.name()).map(id -> withId(node, id)).orElse(node), cause));
     }
 
-    /** Returns the row with the id of the expelled node that is admitted again: no other node can claim the row. */
+    /**
+     * Returns the added row with the id of a readmitted node. The row is marked as claimed, so that no other node can
+     * take it.
+     */
     private static Node withId(Node added, NodeId id) {
         return new Node(
                 id,

@@ -11,8 +11,8 @@ public sealed interface TableEdit {
     record Add(Node node) implements TableEdit {}
 
     /**
-     * An operator changes a row, which is then pinned: announcements of the node no longer change its name, host and port. An edit without
-     * values unpins it.
+     * An operator changes a row, which pins it: the node's announcements no longer change its name, host and port. An
+     * edit without values unpins the row.
      */
     record Update(NodeId id, NodeEdit edit) implements TableEdit {}
 

@@ -30,13 +30,13 @@ public interface Command {
     /** Maximum number of events that one write can publish. */
     int MAX_EVENTS = 100;
 
-    /** Maximum length of a reason, in characters. */
+    /** The maximum length of a reason, in UTF-8 bytes. */
     int MAX_REASON = 1024;
 
-    /** Maximum length of the key of a setting, in characters. */
+    /** The maximum length of a setting's key, in UTF-8 bytes. */
     int MAX_KEY = 256;
 
-    /** Maximum length of the value of a setting, in characters. */
+    /** The maximum length of a setting's value, in UTF-8 bytes. */
     int MAX_VALUE = 16 * 1024;
 
     /** Writes the binary form, beginning with the number of the command. */

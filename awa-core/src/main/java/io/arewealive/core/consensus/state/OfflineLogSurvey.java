@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The state that results from the whole log of a stopped node, including entries that are not known to be committed. Such an entry may have
- * been acknowledged to a client. Applying all of them ensures that no acknowledged command in this log is lost, but commands without an
- * acknowledgement may take effect.
+ * Computes the state that results from replaying the whole log of a stopped node, including entries that are not known
+ * to be committed. Such an entry may have been acknowledged to a client. Applying all entries ensures that no
+ * acknowledged command in this log is lost, but unacknowledged commands may also take effect.
  */
 public final class OfflineLogSurvey {
 
-    /** The author of a recovery that no operator has requested. */
+    /** The author name of an automatic recovery, which no operator has requested. */
     static final String AUTOMATIC_RECOVERY = "awa.discovery";
 
     private final RecoveredState recovered;
@@ -69,7 +69,7 @@ public final class OfflineLogSurvey {
 
     /** The initial state of an epoch. */
     public record InitialState(SnapshotMeta meta, Bytes data) {
-        /** Returns a copy whose voter decides by this rule. */
+        /** Returns a copy whose membership uses the given quorum rule. */
         public InitialState with(QuorumRule rule) {
             return new InitialState(
                     new SnapshotMeta(
@@ -81,10 +81,10 @@ public final class OfflineLogSurvey {
     }
 
     /**
-     * Applies the command that makes this node the only voter of a new epoch, and returns the resulting state. This object then represents
-     * that state.
+     * Applies the command that makes the survivor the only voter of a new epoch, and returns the resulting state. This
+     * object then represents that state.
      *
-     * @param id the id of that command
+     * @param id the id of the recovery command
      */
     public InitialState recover(NodeId survivor, Epoch epoch, UUID id, long wallMillis) {
         SnapshotMeta meta = applyRecovery(survivor, epoch, id, wallMillis, "operator:recover");
@@ -92,10 +92,11 @@ public final class OfflineLogSurvey {
     }
 
     /**
-     * Returns the initial state of an epoch that was claimed in the discovery table: everything in this log, or an empty cluster.
+     * Returns the initial state of an epoch that this node has claimed in the discovery table. The state contains all
+     * data in this log, or is an empty cluster if the node has no data.
      *
      * @param settings the cluster-wide settings of an empty cluster
-     * @param notice written to the key-value store of a cluster that continues with data
+     * @param notice a write that is applied to the key-value store if the cluster continues with existing data
      */
     public InitialState form(
             NodeId self, ClusterEntry cluster, Map<String, String> settings, KvWrite notice, long wallMillis) {

@@ -1,17 +1,20 @@
 package io.arewealive.core.consensus.state;
 
-/** Why a node is offline, as far as decisions depend on it. Messages and the replicated state contain the text. */
+/**
+ * The reasons why a node is offline that the code needs to tell apart. Messages and the replicated state contain the
+ * text of a reason, not its constant.
+ */
 public enum OfflineReason {
-    /** Its process is known to have ended. */
+    /** The node's process is known to have exited. */
     PROCESS_ENDED("process ended"),
-    /** It is a permanent node that left gracefully long ago. */
+    /** A permanent node left gracefully and did not return in time. */
     DID_NOT_RETURN("left and did not return"),
 
-    /** Any other reason; its text is only shown. */
+    /** Any other reason. Its text is only displayed. */
     OTHER(""),
-    /** It has been silent for too long. */
+    /** The node has been silent for too long. */
     UNREACHABLE("unreachable"),
-    /** The leader has never heard it, so it may have ended long before. */
+    /** The leader has never heard from the node, so its process may have exited long ago. */
     NOT_HEARD("not heard by the leader");
 
     private final String text;
@@ -20,7 +23,7 @@ public enum OfflineReason {
         this.text = text;
     }
 
-    /** Decodes a text. */
+    /** Returns the reason with this text, or {@link #OTHER} if there is none. */
     public static OfflineReason of(String text) {
         for (OfflineReason each : values()) {
             if (each.text.equals(text)) {
@@ -30,7 +33,7 @@ public enum OfflineReason {
         return OTHER;
     }
 
-    /** Returns the encoded form. Other versions compare it, so it must not change. */
+    /** Returns the text that represents this reason. Other versions compare the text, so it must not change. */
     public String text() {
         return text;
     }

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The outcomes of the latest commands, so that a retry is not applied again and clients can query them.
+ * Stores the outcomes of the latest commands, so that a retry is not applied twice and clients can query the outcomes.
  *
- * <p>The number of stored outcomes is limited. A command whose first attempt may have been forgotten is not applied at all. Part of the
- * replicated state. Called from the loop only.
+ * <p>The number of stored outcomes is limited. A command whose first attempt may have been forgotten is not applied at
+ * all. Part of the replicated state. Called from the loop only.
  */
 public final class RecentCommands {
 
     /** Maximum number of stored outcomes. */
     public static final int MAX_OUTCOMES = 20_000;
 
-    /** The reason why the outcome of a command is unknown. */
+    /** The message that explains why the outcome of a forgotten command is unknown. */
     public static final String FORGOTTEN =
             "more than " + MAX_OUTCOMES + " commands were applied since its id was created;"
                     + " check whether its change was made, and if not, submit it again without the id";
@@ -38,17 +38,23 @@ public final class RecentCommands {
         return Optional.ofNullable(commands.get(id));
     }
 
-    /** Returns whether a command may have been applied and forgotten if the log was committed up to this index when its id was created. */
+    /**
+     * Returns true if a command may have been applied and its outcome since discarded.
+     *
+     * @param since the commit index when the command's id was created
+     */
     boolean mayHaveForgotten(long since) {
         return since < lastForgottenIndex;
     }
 
     /**
-     * Returns the outcome of an earlier attempt of this command, or an unknown outcome if there may have been one; empty if there was none.
+     * Returns the outcome of an earlier attempt of this command, or an unknown outcome if there may have been an
+     * earlier attempt. Returns empty if there certainly was none.
      *
-     * <p>An attempt is applied only after the index that the command states as {@link Envelope#since}. So an attempt without a stored
-     * outcome was either not applied, or is located before the latest forgotten one, and then the stated index is located before it too.
-     * This holds for any stated index, even if the id was created elsewhere.
+     * <p>An attempt is applied only at an index after {@link Envelope#since}. An earlier attempt without a stored
+     * outcome therefore either was not applied, or is no later than the last forgotten outcome, in which case {@code
+     * since} is lower than that outcome's index. This holds for any value of {@code since}, even if the id was created
+     * in another cluster.
      *
      * @param index the index of this attempt in the log
      */

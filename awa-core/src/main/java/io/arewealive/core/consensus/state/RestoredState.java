@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** The state of a cluster from which a new cluster is created. */
+/** The backed-up state of a cluster, from which a new cluster is created. */
 public final class RestoredState {
 
     private final ClusterState state;
@@ -41,7 +41,10 @@ public final class RestoredState {
         return state.kv().totals().keys();
     }
 
-    /** Returns the names of the permanent nodes that are in maintenance at a time, each with its end. */
+    /**
+     * Returns the end time of the maintenance of each permanent node that is in maintenance at the given time, by node
+     * name.
+     */
     public Map<String, Instant> maintenanceEnds(Instant time) {
         Map<String, Instant> ends = new TreeMap<>();
         table().nodes().stream()
@@ -57,14 +60,15 @@ public final class RestoredState {
     public record InitialState(SnapshotMeta meta, Bytes data) {}
 
     /**
-     * Applies the command that creates the new cluster, and returns the resulting state. This object then represents that state.
+     * Applies the command that creates the new cluster, and returns the resulting state. This object then represents
+     * that state.
      *
      * @param clusterId the id of the new cluster
-     * @param first its first node and only voter
-     * @param index the last index of the former cluster's log that the state includes
+     * @param first the first node and only voter of the new cluster
+     * @param index the last index of the previous cluster's log that the state includes
      * @param term the term of that log
-     * @param from description of the state's origin, for people
-     * @param id the id of that command
+     * @param from a human-readable description of the state's origin
+     * @param id the id of the restore command
      */
     public InitialState createCluster(
             UUID clusterId, NodeId first, long index, long term, String from, UUID id, long wallMillis) {

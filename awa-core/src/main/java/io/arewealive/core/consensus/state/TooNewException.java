@@ -8,8 +8,8 @@ public final class TooNewException extends RuntimeException {
     /**
      * Creates the exception.
      *
-     * @param what the part that was written by the newer version, for people
-     * @param cause why it cannot be read
+     * @param what a human-readable name of the data that the newer version wrote
+     * @param cause why the data cannot be read
      */
     public TooNewException(String what, Throwable cause) {
         super(what + " was written by a newer version of AWA: " + cause.getMessage(), cause);

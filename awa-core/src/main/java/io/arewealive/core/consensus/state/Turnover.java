@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The arrival or departure of an instance. It is stored in the details of the event for that change of the node table, which outlasts the row.
+ * The arrival or departure of an instance. It is stored in the details of the event that reports the node table change,
+ * because the event outlives the node's row.
  *
  * @param event the number of that event
  * @param time when the instance joined, or was last online
- * @param reason why it counted as offline; empty unless it was lost
+ * @param reason why the instance was considered offline; empty unless it was lost
  */
 public record Turnover(long event, Kind kind, NodeId node, String name, Instant time, String reason) {
     private static final String KIND = "turnover";
@@ -23,11 +24,11 @@ public record Turnover(long event, Kind kind, NodeId node, String name, Instant 
 
     /** What has happened to the instance. */
     public enum Kind {
-        /** It has joined. */
+        /** The instance joined. */
         JOINED,
-        /** It has stopped cleanly or in maintenance, or an operator has deleted it. */
+        /** The instance stopped cleanly or during maintenance, or an operator deleted it. */
         LEFT,
-        /** It has ended without leaving. */
+        /** The instance disappeared without leaving gracefully. */
         LOST
     }
 
@@ -45,7 +46,10 @@ public record Turnover(long event, Kind kind, NodeId node, String name, Instant 
                 offline.reason());
     }
 
-    /** Returns what an event describes; empty for all other events, and for those of earlier versions. */
+    /**
+     * Returns the arrival or departure that an event describes. Returns empty for all other events, and for events that
+     * earlier versions published.
+     */
     public static Optional<Turnover> of(Event event) {
         Map<String, String> details = event.details();
         if (event.type() != EventType.TABLE_CHANGE) {

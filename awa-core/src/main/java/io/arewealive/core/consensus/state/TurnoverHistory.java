@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the arrivals and departures of instances from the cluster events.
  *
- * <p>The node table alone is misleading when an instance returns under its old id and stops soon afterwards. That is usually a restart that
- * failed after a crash, so the instance is still lost. If the same process merely hung, it says so when it stops ({@link #survivalOf}).
+ * <p>The node table alone is misleading when an instance returns under its old id and stops soon afterward. That is
+ * usually a failed restart after a crash, so the instance still counts as lost. If the same process was only hung, it
+ * publishes an event that says so when it stops ({@link #survivalOf}).
  */
 public final class TurnoverHistory {
 
@@ -60,7 +61,7 @@ public final class TurnoverHistory {
         }
     }
 
-    /** Adds the departure of an instance that has left, but whose row the leader has yet to delete. */
+    /** Adds the departure of an instance that has left, but whose row the leader has not deleted yet. */
     public void addPendingDeparture(NodeId node, String name, Instant time) {
         tableChanged(new Turnover(++lastEvent, Turnover.Kind.LEFT, node, name, time, ""), true);
     }
@@ -70,7 +71,10 @@ public final class TurnoverHistory {
         return List.copyOf(turnovers);
     }
 
-    /** Returns the event that a stopping process must publish, if its stop would otherwise look like a failed restart. */
+    /**
+     * Returns the event that a stopping process must publish so that its shutdown is not mistaken for a failed restart.
+     * Returns empty if no event is needed.
+     */
     public Optional<ClusterEventDraft> survivalOf(Node node, Instant started, Instant now) {
         String id = node.id().toString();
         Absence absence = absences.get(id);
@@ -103,7 +107,7 @@ public final class TurnoverHistory {
                 absences.put(id, new Absence(since, reason, null));
             }
         } else if (detail(event, "to").equals(NodeState.ONLINE.word())) {
-            if (hasCrashed(reason)) { // it was back before its loss was published
+            if (hasCrashed(reason)) { // The node restarted before its crash was published, so record the absence now.
                 absences.put(id, new Absence(since, reason, null));
             }
             returned(id, event.time());
@@ -148,7 +152,9 @@ public final class TurnoverHistory {
         }
     }
 
-    /** Returns whether the row of the node was deleted during its absence, which has already counted as a loss. */
+    /**
+     * Returns true if this absence has already been recorded as a loss, because the node's row was deleted during it.
+     */
     private boolean isListed(String id, Absence absence) {
         return turnovers.stream().anyMatch(each -> isLoss(each, id, absence));
     }

@@ -13,8 +13,7 @@ import java.util.UUID;
  * A message between the nodes that bootstrap a cluster together. They elect the bootstrap node with Paxos.
  *
  * @param list identifies the list of members that the sender is configured with
- * @param place position of the sender in the list, from 0
- * @param content the content
+ * @param place the sender's position in the list, starting at 0
  */
 public record BootstrapMessage(UUID list, int place, Content content) {
 

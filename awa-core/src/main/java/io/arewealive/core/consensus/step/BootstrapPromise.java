@@ -73,7 +73,7 @@ public record BootstrapPromise(Ballot promised, Optional<Accepted> accepted) {
     }
 
     /**
-     * Reads what {@link #encode} has written.
+     * Decodes a promise that {@link #encode} produced.
      *
      * @throws WireException if the bytes contain no promise
      */

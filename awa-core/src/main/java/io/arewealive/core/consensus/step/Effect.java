@@ -38,27 +38,27 @@ public sealed interface Effect {
     record PersistSnapshot(RaftEffect.PersistSnapshot work) implements Effect {}
 
     /**
-     * Writes a snapshot of this node's state, which any one thread encodes when it is needed. Answered by {@link Input.SnapshotSaved} or
-     * {@link Input.SnapshotFailed}.
+     * Writes a snapshot of this node's state. The supplier encodes the state on demand, and may be called once, on any
+     * thread. Answered by {@link Input.SnapshotSaved} or {@link Input.SnapshotFailed}.
      */
     record SaveSnapshot(SnapshotMeta meta, Supplier<Bytes> data) implements Effect {}
 
     /** Reads a part of this node's snapshot and sends it. */
     record SendSnapshotChunk(RaftEffect.SendSnapshotChunk work) implements Effect {}
 
-    /** Releases the log up to this index, which is no longer needed. */
+    /** Allows the log up to this index to be deleted, because it is no longer needed. */
     record TrimLog(long throughIndex) implements Effect {}
 
     /** Sends a message to one node. The message may be lost. */
     record Send(NodeId to, Message message) implements Effect {}
 
-    /** Sends a message to all nodes of the view. */
+    /** Sends a message to all nodes in the JGroups view. */
     record Broadcast(Message message) implements Effect {}
 
     /** Checks whether a process listens at this address. Answered by {@link Input.DialRefused}, or not at all. */
     record Dial(NodeId node, String host, int port) implements Effect {}
 
-    /** Reports the nodes that are lost now to the channel. */
+    /** Tells the channel which nodes the failure detector currently considers lost. */
     record SetSuspectedNodes(Set<NodeId> nodes) implements Effect {
         /** Copies the set. */
         public SetSuspectedNodes {
@@ -77,7 +77,8 @@ public sealed interface Effect {
     /**
      * Lets the channel reach nodes at their addresses in the node table.
      *
-     * @param addresses in the form {@code host:port}; this node is included only if its row has another address than its own
+     * @param addresses in the form {@code host:port}; this node is included only if the address in its row differs from
+     *     its actual address
      * @param suspendsView whether the channel stops taking part in the JGroups view
      */
     record SetMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView) implements Effect {
@@ -87,22 +88,28 @@ public sealed interface Effect {
         }
     }
 
-    /** Stores that this node now belongs to this cluster, before any later effect. */
+    /** Stores on disk that this node belongs to the given cluster. This completes before any later effect. */
     record JoinedCluster(UUID clusterId) implements Effect {}
 
-    /** Sets the log aside and opens an empty one for this epoch. Answered by {@link Input.EpochBegun}. */
+    /** Sets the current log aside and opens an empty log for the given epoch. Answered by {@link Input.EpochBegun}. */
     record NewEpoch(Epoch epoch) implements Effect {}
 
-    /** Stores the promise of this node. Answered by {@link Input.PromiseStored} with the same number when it is on disk. */
+    /**
+     * Stores this node's Paxos promise for the bootstrap. Answered by {@link Input.PromiseStored} with the same number
+     * when the promise is on disk.
+     */
     record StorePromise(long number, BootstrapPromise promise) implements Effect {}
 
-    /** Stores the lineage of the discovery table in the data directory, before any later effect. */
+    /** Stores the lineage of the discovery table in the data directory. This completes before any later effect. */
     record StoreLineage(Lineage lineage) implements Effect {}
 
-    /** Bootstraps this cluster on disk. Answered by {@link Input.Bootstrapped}. */
+    /** Writes the initial state of a new cluster with this id to disk. Answered by {@link Input.Bootstrapped}. */
     record Bootstrap(UUID clusterId) implements Effect {}
 
-    /** Starts this epoch on disk, with the stored or else the current log, and this node as the only voter. Answered by {@link Input.ClusterFormed}. */
+    /**
+     * Starts the given epoch on disk, with this node as the only voter. The epoch continues from {@code storedLog} if
+     * it is present, and otherwise from this node's current log. Answered by {@link Input.ClusterFormed}.
+     */
     record FormCluster(ClusterEntry cluster, QuorumRule rule, Optional<RecoveredState> storedLog) implements Effect {}
 
     /** A request to the discovery table. */
@@ -111,7 +118,10 @@ public sealed interface Effect {
     /** Accesses the log in the database. Answered by {@link Input.LogAnswered}, unless the database hangs. */
     record QueryLog(long number, LogRequest request) implements DatabaseQuery {}
 
-    /** Encodes the state outside the loop. Answered by {@link Input.SnapshotEncoded}, unless that fails. */
+    /**
+     * Encodes a snapshot of the state outside the loop. Answered by {@link Input.SnapshotEncoded}, unless encoding
+     * fails.
+     */
     record EncodeSnapshot(SnapshotMeta meta, Supplier<Bytes> data) implements Effect {}
 
     /** Changes the discovery table in one transaction, then reads it. Answered by {@link Input.DiscoveryAnswered}, unless the database hangs. */
@@ -123,12 +133,13 @@ public sealed interface Effect {
     }
 
     /**
-     * Reads or writes the record of the tie-breaker. Answered by {@link Input.TieBreakerAnswered}; late, or not at all, if the tie-breaker hangs. At
-     * most one request is pending.
+     * Reads or writes the tie-breaker record. Answered by {@link Input.TieBreakerAnswered}, but late or not at all if
+     * the tie-breaker hangs. At most one request is pending.
      *
-     * @param request number of the request
-     * @param clusterId the cluster whose record is meant
-     * @param newRecord the new record, which is written only if the stored one has the preceding number; empty to read
+     * @param request the number of the request
+     * @param clusterId the cluster that the record belongs to
+     * @param newRecord the new record, which is written only if the stored record has the preceding number; empty to
+     *     read
      */
     record QueryTieBreaker(long request, UUID clusterId, Optional<TieBreakerRecord> newRecord) implements Effect {}
 
@@ -141,13 +152,16 @@ public sealed interface Effect {
     /** Completes the submission of a command, or a query for its outcome. */
     record CommandDone(long token, Outcome outcome) implements Effect {}
 
-    /** Reports the index up to which the log is known to be committed; 0 while this node does not know the progress of the others. */
+    /**
+     * Reports the index up to which the log is known to be committed. The index is 0 while this node does not know how
+     * far the other nodes are.
+     */
     record CommittedIndex(long logIndex) implements Effect {}
 
     /** Completes a read of the key-value store. */
     record ReadDone(long token, Reading<?> reading) implements Effect {}
 
-    /** Notifies watchers of the keys that one entry has changed. */
+    /** Notifies watchers about the keys that one log entry has changed. */
     record KeysChanged(List<KvChange> changes) implements Effect {}
 
     /** Reports that the key-value store was restored from a snapshot, so that earlier changes are unknown on this node. */
@@ -165,10 +179,10 @@ public sealed interface Effect {
     /** Publishes a snapshot of the state for all other threads. */
     record Publish(NodeSnapshot snapshot) implements Effect {}
 
-    /** Writes to the database. Answered by {@link Input.StoreWritten} or {@link Input.StoreFailed}. */
+    /** Writes a batch to the SQL store. Answered by {@link Input.StoreWritten} or {@link Input.StoreFailed}. */
     record Store(StoreBatch batch, long clusterEvent, long localEvent) implements Effect {}
 
-    /** Rebuilds the content of the database. Answered like {@link Store}. */
+    /** Rebuilds the content of the SQL store. Answered like {@link Store}. */
     record RebuildStore(StoreImage image, long clusterEvent) implements Effect {}
 
     /** Publishes an event to the listeners. */

@@ -3,7 +3,8 @@ package io.arewealive.core.consensus.step;
 import java.util.OptionalLong;
 
 /**
- * The time at which this node was last known to be up to date, by the monotonic clock of the loop. Written by the loop, read by any thread.
+ * Tracks when this node was last known to be up to date, and when the cluster may have lost its leases. Times are from
+ * the loop's monotonic clock. Written by the loop, read by any thread.
  */
 public final class Freshness {
 
@@ -11,12 +12,12 @@ public final class Freshness {
     private volatile boolean ever;
     private volatile OptionalLong leasesLostAtNanos = OptionalLong.empty();
 
-    /** Records that the cluster may continue without knowledge of the leases that were granted until this time. */
+    /** Records that the cluster may have forgotten all leases that were granted up to this time. */
     public void leasesLost(long nowNanos) {
         leasesLostAtNanos = OptionalLong.of(nowNanos);
     }
 
-    /** Returns the latest such time. */
+    /** Returns the time of the latest {@link #leasesLost} call, or empty if there was none. */
     public OptionalLong leasesLostAtNanos() {
         return leasesLostAtNanos;
     }
@@ -32,7 +33,7 @@ public final class Freshness {
         ever = true;
     }
 
-    /** Returns the latest recorded time; empty if this node has not been up to date since its start. */
+    /** Returns when this node was last known to be up to date, or empty if it has not been up to date since startup. */
     public OptionalLong currentAtNanos() {
         return ever ? OptionalLong.of(currentAtNanos) : OptionalLong.empty();
     }

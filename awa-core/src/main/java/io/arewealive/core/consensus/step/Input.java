@@ -21,7 +21,7 @@ import java.util.UUID;
 /** An event or request for the state machine of the node. */
 public sealed interface Input {
 
-    /** Returns whether a node without known problems may process this input later, together with the next one that is urgent. */
+    /** Returns true if a healthy node may delay this input and process it together with the next urgent input. */
     default boolean isDeferrable() {
         return false;
     }
@@ -66,7 +66,10 @@ public sealed interface Input {
         }
     }
 
-    /** A node that belongs to a cluster has answered this one, which belongs to none or is not in its view. */
+    /**
+     * A member of a cluster has answered this node, which either belongs to no cluster or is not in that member's
+     * JGroups view.
+     */
     record MemberReached(NodeId node) implements Input {}
 
     /** A node's connection was closed. */
@@ -83,7 +86,7 @@ public sealed interface Input {
         }
     }
 
-    /** The addresses in {@code awa.join} that lead to this node itself, as far as known. */
+    /** The addresses in {@code awa.join} that are known to lead to this node itself. */
     record OwnAddresses(Set<String> addresses) implements Input {
         /** Copies the set. */
         public OwnAddresses {
@@ -91,19 +94,21 @@ public sealed interface Input {
         }
     }
 
-    /** A node at this address belongs to a cluster of the configured name, while this node belongs to none. */
+    /**
+     * The node at this address belongs to a cluster with the configured name, while this node belongs to no cluster.
+     */
     record ClusterFound(String address) implements Input {}
 
-    /** A peer that is not known yet has connected to this node, which belongs to no cluster. */
+    /** An unidentified peer has connected to this node, which belongs to no cluster. */
     record ConnectionAccepted() implements Input {}
 
-    /** The promise of this node is on disk. */
+    /** This node's Paxos promise with the given number is on disk. */
     record PromiseStored(long number) implements Input {}
 
     /** This node has bootstrapped a cluster, which begins with the state that is now on its disk. */
     record Bootstrapped(UUID clusterId, RecoveredState recovered) implements Input {}
 
-    /** The epoch of {@link Effect.FormCluster} begins with the state that is now on disk. */
+    /** The answer to {@link Effect.FormCluster}: the initial state of the new epoch is on disk. */
     record ClusterFormed(ClusterEntry cluster, RecoveredState recovered) implements Input {}
 
     /** The answer to {@link Effect.QueryDiscovery}. */
@@ -127,7 +132,7 @@ public sealed interface Input {
     /** The log is on disk up to this sequence number. */
     record Persisted(long sequence) implements Input {}
 
-    /** The log of a new epoch is open and empty, and the former log is set aside. */
+    /** The log of a new epoch is open and empty, and the previous log has been set aside. */
     record EpochBegun(Epoch epoch) implements Input {}
 
     /** The log cannot be written until the node is restarted. */
@@ -146,18 +151,18 @@ public sealed interface Input {
     record SnapshotFailed(String reason) implements Input {}
 
     /**
-     * The database was opened.
+     * The SQL store was opened.
      *
-     * @param stored position of its content; empty if it is damaged
-     * @param clusterEvent number of the last cluster event that it contains
+     * @param stored the log position of its content; empty if the store is damaged
+     * @param clusterEvent the number of the last cluster event that the store contains
      */
     record StoreOpened(Optional<Stored> stored, long clusterEvent, String problem) implements Input {}
 
-    /** The database contains everything up to this position. */
+    /** The SQL store contains everything up to this position. */
     record StoreWritten(Stored stored, long clusterEvent, long localEvent) implements Input {}
 
     /**
-     * The database could not be written.
+     * The SQL store could not be written.
      *
      * @param rebuild whether its content must be rebuilt; otherwise the write can be retried
      */
@@ -170,7 +175,7 @@ public sealed interface Input {
      */
     record TieBreakerAnswered(long request, TieBreakerAnswer answer) implements Input {}
 
-    /** The expiry of the keys that this node uses from now on. */
+    /** The expiration time of the TLS keys that this node uses from now on. */
     record KeysValidUntil(long wallMillis) implements Input {}
 
     /** A caller on this node submits a command. */
@@ -198,6 +203,9 @@ public sealed interface Input {
     /** This node is about to stop and leaves gracefully. */
     record Leave(long token, long timeoutNanos) implements Input {}
 
-    /** The position of a database: the last applied log index, and the version and hash of the node table at that index. */
+    /**
+     * The position of the SQL store: the last applied log index, and the version and hash of the node table at that
+     * index.
+     */
     record Stored(long lastApplied, long version, ChangeHash hash) {}
 }

@@ -7,7 +7,7 @@ import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import java.util.List;
 
-/** A message by which leases are renewed without a log entry. */
+/** A message of the keep-alive protocol, which renews leases without a log entry. */
 public sealed interface LeaseMessage extends Message {
 
     @Override
@@ -18,7 +18,7 @@ public sealed interface LeaseMessage extends Message {
     /** Writes the binary form, beginning with the number of the variant. */
     void write(WireWriter out);
 
-    /** Asks the Raft leader to restart the time of these leases. */
+    /** Asks the Raft leader to restart the expiration timers of these leases. */
     record KeepAlive(long number, List<Long> leases) implements LeaseMessage {
 
         /** Copies the list. */
@@ -45,7 +45,10 @@ public sealed interface LeaseMessage extends Message {
         }
     }
 
-    /** Precedes a vote in this term, and states for how long the voter cannot have helped a leader to confirm a keep-alive. */
+    /**
+     * Sent before a vote in the given term. It tells the candidate for how long the voter has not counted toward any
+     * leader's quorum, and so cannot have helped to confirm a keep-alive.
+     */
     record LeaderSilence(long term, long nanos) implements LeaseMessage {
 
         @Override

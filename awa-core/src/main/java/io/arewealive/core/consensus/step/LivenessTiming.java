@@ -23,7 +23,7 @@ public record LivenessTiming(Duration beat, Duration suspect, Duration confirm) 
         }
     }
 
-    /** Returns the silence after which a node counts as offline. */
+    /** Returns how long a node must be silent before it counts as offline. */
     public Duration detection() {
         return suspect.plus(confirm);
     }

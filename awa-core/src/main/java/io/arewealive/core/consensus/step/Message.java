@@ -34,12 +34,15 @@ public sealed interface Message
                 LeaseMessage,
                 MonitoringMessage {
 
-    /** Returns the first version of the {@link Protocol} that supports this message. It is not sent to nodes that do not support it. */
+    /**
+     * Returns the first version of the {@link Protocol} that supports this message. The message is not sent to nodes
+     * with an earlier version.
+     */
     default int protocol() {
         return Protocol.FIRST;
     }
 
-    /** A message of a certain epoch. Messages without this wrapper belong to the first epoch. */
+    /** Wraps a message with the epoch that it belongs to. Messages without this wrapper belong to the first epoch. */
     record InEpoch(Epoch epoch, Message message) implements Message {
         @Override
         public Message withoutEpoch() {
@@ -67,15 +70,19 @@ public sealed interface Message
     record Heartbeat(NodeFacts facts) implements Message {}
 
     /**
-     * Checks whether a node is alive; it replies immediately, and sends heartbeats to the sender for some seconds. A negative number also
-     * requests the node's start history. Earlier versions reply to it as to any other.
+     * Checks whether a node is alive. The receiver replies immediately, and then sends heartbeats to the sender for a
+     * few seconds. A negative number also requests the receiver's startup history; earlier versions treat such a ping
+     * like any other.
      */
     record Ping(long number) implements Message {
 
-        /** Numbers from this one on only measure the round trip. Earlier versions treat them like any other. */
+        /**
+         * Pings with this number or higher only measure the round-trip time, and do not request heartbeats. Earlier
+         * versions treat them like any other ping.
+         */
         public static final long FIRST_MEASUREMENT = 1L << 62;
 
-        /** Returns whether the sender may monitor the receiver, and then needs its heartbeats. */
+        /** Returns true if the sender may be monitoring the receiver, and therefore needs its heartbeats. */
         public boolean requestsHeartbeats() {
             return number < FIRST_MEASUREMENT;
         }
@@ -85,10 +92,11 @@ public sealed interface Message
     record PingReply(long number, NodeFacts facts, Optional<IncarnationHistory> starts) implements Message {}
 
     /**
-     * A request of a node without a cluster to join this one.
+     * A request to join the receiver's cluster, from a node that belongs to no cluster.
      *
-     * @param replace whether it permanently replaces an offline node of the same name
-     * @param needsRow whether it has found the log of the cluster in its database, which might be a copy
+     * @param replace whether the sender permanently replaces an offline node with the same name
+     * @param needsRow whether the sender has found the cluster's log in its database. That database might be a copy, so
+     *     the sender's row must also appear in the cluster's discovery table
      */
     record Join(Node self, boolean replace, boolean needsRow) implements Message {
         /** Creates a request that all versions can read. */
@@ -103,19 +111,22 @@ public sealed interface Message
     /** The reply to a request to join, or the notification that a node no longer belongs to the cluster. */
     record JoinReply(UUID clusterId, JoinResult result, String message) implements Message {}
 
-    /** A command that the leader appends to the log. */
+    /** Asks the leader to append a command to the log. */
     record Submit(Bytes command) implements Message {}
 
     /** The reply of the leader to a submitted command. */
     record SubmitReply(CommandId commandId, SubmitResult result) implements Message {}
 
     /**
-     * Requests the log index that a node must have applied before it answers a linearizable read that begins now. Answered by {@link
-     * ReadIndexReply}.
+     * Asks the leader for the log index that the sender must have applied before it answers a linearizable read that
+     * starts now. Answered by {@link ReadIndexReply}.
      */
     record ReadIndexRequest(long number) implements Message {}
 
-    /** The reply to {@link ReadIndexRequest} with the same number; empty if this node is not the leader or has no quorum. */
+    /**
+     * The reply to the {@link ReadIndexRequest} with the same number. The index is empty if the replying node is not
+     * the leader or has no quorum.
+     */
     record ReadIndexReply(long number, OptionalLong index) implements Message {}
 
     /** A request from a component on one node to its counterpart on another. It bypasses the state machine. */
@@ -141,7 +152,7 @@ public sealed interface Message
     /** A voter is about to stop and asks to be removed from the voters. */
     record Leaving() implements Message {}
 
-    /** Announces that the sender has left gracefully. It is the last message. */
+    /** Announces that the sender has left gracefully. This is the sender's last message. */
     record Left() implements Message {}
 
     /** Returns the epoch of this message. */
@@ -154,7 +165,7 @@ public sealed interface Message
         return this;
     }
 
-    /** Returns this message as one of the given epoch. */
+    /** Returns this message, marked as belonging to the given epoch. */
     default Message inEpoch(Epoch epoch) {
         return epoch.equals(Epoch.FIRST) ? withoutEpoch() : new InEpoch(epoch, withoutEpoch());
     }
@@ -163,7 +174,10 @@ public sealed interface Message
     enum JoinResult {
         /** The node is in the node table. */
         IN,
-        /** An entry is reserved for the node under another id, which the message contains. The node must change its id and ask again. */
+        /**
+         * A row is reserved for the node under another id, which the message contains. The node must adopt that id and
+         * ask again.
+         */
         ADOPT,
         /** The node cannot join, and a retry would not help. */
         REFUSED,
@@ -171,7 +185,9 @@ public sealed interface Message
         LATER,
         /** The node was a member and is no longer admitted. */
         OUT,
-        /** The node is a voter with an outdated copy of its data directory, and is never admitted with that. */
+        /**
+         * The node is a voter that runs on an outdated copy of its data directory. It is never admitted with that copy.
+         */
         OLD
     }
 

@@ -10,7 +10,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
 import java.util.List;
 
-/** A message by which the nodes of a large cluster learn about the nodes that they do not monitor themselves. */
+/** A message that informs the nodes of a large cluster about the nodes that they do not monitor themselves. */
 public sealed interface MonitoringMessage extends Message {
     @Override
     default int protocol() {
@@ -21,9 +21,10 @@ public sealed interface MonitoringMessage extends Message {
     void write(WireWriter out);
 
     /**
-     * The report of a node to the leader. It replaces the sender's previous one.
+     * A node's report to the leader. It replaces the sender's previous report.
      *
-     * @param observations the monitored nodes whose state, as observed by the sender, differs from the failure decision in the log
+     * @param observations the monitored nodes whose state, as observed by the sender, differs from the failure decision
+     *     in the log
      * @param factsSeen the last {@link FactsUpdate} that the sender has received
      * @param facts the status of the sender
      */
@@ -41,7 +42,10 @@ public sealed interface MonitoringMessage extends Message {
         }
     }
 
-    /** The leader's reply to a {@link Report} if the facts of any node have changed since the update that the sender has seen. */
+    /**
+     * The leader's reply to a {@link Report}. It is sent if the facts of any node have changed since the last update
+     * that the reporting node has seen.
+     */
     record FactsUpdate(FactsCursor cursor, List<ReportedFacts> changed) implements MonitoringMessage {
         /** Copies the list. */
         public FactsUpdate {
@@ -56,9 +60,9 @@ public sealed interface MonitoringMessage extends Message {
     }
 
     /**
-     * Observations that a node without a quorum passes on to a neighbour.
+     * Observations that a node without a quorum forwards to a neighbor.
      *
-     * @param asksForAll whether the receiver is to reply with everything that it knows
+     * @param asksForAll whether the receiver must reply with all observations that it knows
      */
     record Relay(List<RelayedObservation> observations, boolean asksForAll) implements MonitoringMessage {
         /** Copies the list. */
@@ -104,7 +108,7 @@ public sealed interface MonitoringMessage extends Message {
         };
     }
 
-    /** The state in which one node sees another. */
+    /** The state of a node as observed by another node. */
     record Observation(NodeId node, NodeState state, String reason) {
         void write(WireWriter out) {
             out.uuid(node.value()).text(state.word()).text(reason);
@@ -116,10 +120,10 @@ public sealed interface MonitoringMessage extends Message {
     }
 
     /**
-     * An observation with its origin.
+     * An observation together with the node that made it.
      *
-     * @param stamp orders the observations of one node: the observer's wall clock in milliseconds, but greater than any stamp that the observer
-     *     knew for that node
+     * @param stamp orders the observations about one node. It is the observing node's wall clock in milliseconds,
+     *     raised if necessary above any stamp that it already knew for the observed node
      */
     record RelayedObservation(Observation observation, NodeId observer, long stamp) {
         void write(WireWriter out) {
@@ -132,7 +136,10 @@ public sealed interface MonitoringMessage extends Message {
         }
     }
 
-    /** A position in the changes of facts, which the leader of each term counts separately. */
+    /**
+     * A position in the sequence of changes to the node facts. The leader of each term numbers these changes
+     * separately.
+     */
     record FactsCursor(long term, long change) {
         /** The position before all changes. */
         public static final FactsCursor START = new FactsCursor(0, 0);
@@ -147,15 +154,15 @@ public sealed interface MonitoringMessage extends Message {
     }
 
     /**
-     * The facts of a node as the leader has received them.
+     * The facts of a node as the leader received them.
      *
-     * @param ageMillis how long ago that was
-     * @param lag the number of changes by which the node's table was behind that of the leader then
+     * @param ageMillis how long ago the leader received them
+     * @param lag the number of changes by which the node's table was behind the leader's table at that time
      */
     record ReportedFacts(NodeId node, long ageMillis, long lag, NodeFacts facts) {
         private static final int MAX_FACTS_BYTES = 4096;
 
-        /** The facts are preceded by their length, because later versions may extend them. */
+        /** Writes the binary form. The facts are prefixed with their length, because later versions may extend them. */
         void write(WireWriter out) {
             var encoded = new WireWriter();
             facts.write(encoded);

@@ -50,7 +50,10 @@ public record NodeFacts(
 
     private static final int MAX_SOFTWARE = 64;
 
-    /** Returns whether anything other than the time and the log position has changed since the same node's earlier report. */
+    /**
+     * Returns true if anything other than the clock, the uptime and the log position has changed since the same node's
+     * earlier report.
+     */
     public boolean differsFrom(@Nullable NodeFacts former) {
         return former == null
                 || !new NodeFacts(

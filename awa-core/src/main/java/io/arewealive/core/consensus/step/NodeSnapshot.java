@@ -18,14 +18,14 @@ import java.util.Optional;
  * @param table the node table
  * @param settings the cluster-wide settings that are not the default
  * @param joined whether this node is in the node table and up to date
- * @param refusal why the cluster does not admit this node; empty if it has not refused it
+ * @param refusal why the cluster refused to admit this node; empty if it did not refuse
  * @param clusterEvents the latest cluster events, in ascending order
  * @param lastLocalEvent the number of the latest local event
  * @param keys the key-value store
  * @param log the replicated log
  * @param packageHosts the last known incarnations of the other nodes that are set up to run failover packages
- * @param longLease the lease that this node has chosen instead of that of the settings
- * @param isReportedByCluster whether active instances that this node cannot reach raise an alert about it
+ * @param longLease the extended lease duration, if this node uses it instead of the configured duration
+ * @param isReportedByCluster whether active instances that this node cannot reach raise an alert about this node
  * @param publishedNanos the time of the status by the monotonic clock
  */
 public record NodeSnapshot(
@@ -44,10 +44,10 @@ public record NodeSnapshot(
         long publishedNanos) {
 
     /**
-     * The replicated log.
+     * A summary of the replicated log.
      *
-     * @param status the status without the figures that only the log files provide
-     * @param votersMax maximum number of voters
+     * @param status the log status, without the figures that only the log files can provide
+     * @param votersMax the maximum number of voters
      * @param promoteWithin the maximum number of entries that a node may be behind when it becomes a voter
      */
     public record LogSummary(LogStatus status, int votersMax, int promoteWithin) {}

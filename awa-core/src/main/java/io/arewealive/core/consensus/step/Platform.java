@@ -8,18 +8,20 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What a node reports about the platform it runs on. Each component is empty if the node runs an earlier version, which does not report it.
- * Other facts follow it in a message, so a new value has to be added at the end of {@link NodeFacts}.
+ * Information that a node reports about the platform it runs on. A component is empty if the node runs an earlier
+ * version that does not report it. In a message, other facts follow this record, so a new value must be added at the
+ * end of {@link NodeFacts} instead of here.
  *
- * @param java the version of Java
- * @param packageHost its incarnation, if it is set up to run failover packages. Other nodes then wait for its probes
- * @param quorum its {@code awa.discovery.quorum}, if it has a database
- * @param zone its {@code awa.node.zone}
+ * @param java the Java version
+ * @param packageHost the node's incarnation, if it is set up to run failover packages. Other nodes then wait for its
+ *     probes
+ * @param quorum the node's {@code awa.discovery.quorum}, if it has a database
+ * @param zone the node's {@code awa.node.zone}
  */
 public record Platform(
         Optional<String> java, OptionalLong packageHost, Optional<QuorumSetting> quorum, Optional<String> zone) {
 
-    /** The platform of a node that does not report any. */
+    /** The platform of a node that reports nothing about it. */
     public static final Platform UNKNOWN =
             new Platform(Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty());
 

@@ -1,8 +1,8 @@
 package io.arewealive.core.consensus.step;
 
-/** Why a connection or a message of a peer was refused, as far as decisions depend on it. */
+/** The reasons for refusing a peer's connection or message that the code needs to tell apart. */
 public enum RefusalCause {
-    /** The keys of the two sides do not match, or the peer has none. */
+    /** The TLS keys of the two sides do not match, or the peer has none. */
     KEYS("keys: "),
     /** The peer uses TLS, and this node has no keys. */
     NO_KEYS("no keys: "),
@@ -10,7 +10,7 @@ public enum RefusalCause {
     ANOTHER_NAME("another name: "),
     /** The peer belongs to a different cluster of the same name. */
     ANOTHER_CLUSTER("another cluster: "),
-    /** Anything else; its text is only shown. */
+    /** Any other cause. Its description is only displayed. */
     OTHER(""),
     /** More connections were opened at once than this node accepts. */
     BUSY("too many connections: ");
@@ -21,7 +21,7 @@ public enum RefusalCause {
         this.prefix = prefix;
     }
 
-    /** Returns the cause that a description begins with. */
+    /** Returns the cause whose prefix starts the given description, or {@link #OTHER} if there is none. */
     public static RefusalCause of(String description) {
         for (RefusalCause cause : values()) {
             if (cause != OTHER && description.startsWith(cause.prefix)) {

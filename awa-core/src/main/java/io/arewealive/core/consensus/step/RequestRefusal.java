@@ -1,10 +1,13 @@
 package io.arewealive.core.consensus.step;
 
-/** Why a node refused a request of another node, as far as decisions depend on it. The reply contains the text. */
+/**
+ * The reasons for refusing another node's request that the code needs to tell apart. The reply contains the text of the
+ * reason.
+ */
 public enum RequestRefusal {
     /** The node is overloaded or shutting down, and has not called the handler. */
     BUSY("too many questions wait there"),
-    /** Anything else; its text is only shown. */
+    /** Any other reason. Its text is only displayed. */
     OTHER("");
 
     private final String text;
@@ -13,7 +16,7 @@ public enum RequestRefusal {
         this.text = text;
     }
 
-    /** Decodes a text. */
+    /** Returns the reason with this text, or {@link #OTHER} if there is none. */
     public static RequestRefusal of(String text) {
         for (RequestRefusal each : values()) {
             if (each.text.equals(text)) {
@@ -23,7 +26,7 @@ public enum RequestRefusal {
         return OTHER;
     }
 
-    /** Returns the encoded form. Other versions compare it, so it must not change. */
+    /** Returns the text that represents this reason. Other versions compare the text, so it must not change. */
     public String text() {
         return text;
     }

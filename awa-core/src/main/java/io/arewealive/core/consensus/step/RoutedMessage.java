@@ -8,12 +8,12 @@ import io.arewealive.core.base.wire.WireWriter;
 import io.arewealive.node.NodeId;
 import java.util.List;
 
-/** A message between an observer and the leader that other nodes pass on without decoding it. */
+/** A message between an observer and the leader that other nodes forward without decoding it. */
 public sealed interface RoutedMessage extends Message {
     /** The maximum number of nodes in a path. */
     int MAX_PATH = 8;
 
-    /** Returns the observer and the nodes between it and the receiver, in this order. */
+    /** Returns the route: the observer first, followed by the nodes between the observer and the receiver. */
     List<NodeId> path();
 
     /** Returns the encoded message. */
@@ -28,10 +28,10 @@ public sealed interface RoutedMessage extends Message {
     }
 
     /**
-     * A message of an observer.
+     * A message from an observer to the leader.
      *
-     * @param incarnation identifies the start of the observer
-     * @param isUrgent whether a node must not wait for its next step to pass the message on
+     * @param incarnation the incarnation of the observer
+     * @param isUrgent whether a node must forward the message immediately instead of waiting for its next step
      */
     record ToLeader(List<NodeId> path, long incarnation, boolean isUrgent, Bytes message) implements RoutedMessage {
         /** Copies the list. */

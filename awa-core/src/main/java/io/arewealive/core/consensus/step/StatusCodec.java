@@ -43,7 +43,7 @@ public final class StatusCodec {
             if (section.isPresent()) {
                 sections = read(in, section.get(), sections);
             } else {
-                RowCodec.skip(in); // added by a newer version
+                RowCodec.skip(in); // skip a section that a newer version added
             }
         }
         return sections;
@@ -56,7 +56,7 @@ public final class StatusCodec {
     /**
      * Reads a status.
      *
-     * @throws WireException if the bytes contain none
+     * @throws WireException if the bytes contain no valid status
      */
     public static ClusterStatus decode(Bytes bytes) {
         var in = new WireReader(bytes);

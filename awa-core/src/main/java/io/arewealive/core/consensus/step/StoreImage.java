@@ -7,7 +7,7 @@ import io.arewealive.node.NodeChange;
 import java.util.List;
 
 /**
- * The complete content of the database, to fill an empty one or replace a damaged one.
+ * The complete content of the SQL store, used to fill an empty store or replace a damaged one.
  *
  * @param lastApplied log index of this state
  * @param version version of the node table
@@ -26,7 +26,10 @@ public record StoreImage(
         List<NodeChange> changes,
         List<Event> events) {
 
-    /** Copies nodes and events. The changes must be immutable: a copy would decode them on the loop. */
+    /**
+     * Copies the nodes and events. The changes are not copied, because that would decode them on the loop, so their
+     * list must be immutable.
+     */
     public StoreImage {
         nodes = List.copyOf(nodes);
 

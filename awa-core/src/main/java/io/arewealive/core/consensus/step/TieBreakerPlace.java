@@ -1,10 +1,11 @@
 package io.arewealive.core.consensus.step;
 
 /**
- * The tie-breaker that a node is configured with: a store outside a two-node cluster that records which node continues without the other.
+ * Identifies the tie-breaker that a node is configured with. A tie-breaker is a store outside a two-node cluster that
+ * records which node may continue without the other.
  *
- * @param mark 0 if none is configured, 1 if it cannot be reached now, otherwise the random number that identifies it. Two nodes with the
- *     same number use the same tie-breaker
+ * @param mark 0 if no tie-breaker is configured, 1 if it is currently unreachable, otherwise the random number that
+ *     identifies it. Two nodes with the same random number use the same tie-breaker
  */
 public record TieBreakerPlace(long mark) {
 

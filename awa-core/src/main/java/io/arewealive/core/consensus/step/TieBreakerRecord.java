@@ -12,12 +12,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The record of the tie-breaker: whether both nodes of a two-node cluster decide together, or one of them alone. It contains no data of the
- * cluster.
+ * The record in the tie-breaker, which says whether both nodes of a two-node cluster decide together or one of them
+ * decides alone. It contains none of the cluster's data.
  *
  * @param number incremented with each change
- * @param epoch the epoch of the log to which it applies; a record of an earlier epoch is irrelevant
- * @param starts the two nodes, each with the last start known when this was written ({@link io.arewealive.core.consensus.raft.Incarnation})
+ * @param epoch the log epoch that the record applies to; a record of an earlier epoch is irrelevant
+ * @param starts the two nodes, each with its latest known {@link io.arewealive.core.consensus.raft.Incarnation} when
+ *     the record was written
  * @param alone the node that decides without the other; empty if both are needed
  */
 public record TieBreakerRecord(long number, Epoch epoch, NavigableMap<NodeId, Long> starts, Optional<NodeId> alone) {
@@ -34,12 +35,12 @@ public record TieBreakerRecord(long number, Epoch epoch, NavigableMap<NodeId, Lo
         }
     }
 
-    /** Returns whether it applies to these two nodes. */
+    /** Returns true if this record applies to the given two nodes. */
     public boolean isOf(Set<NodeId> pair) {
         return starts.keySet().equals(pair);
     }
 
-    /** Returns whether the content is equal, regardless of the number. */
+    /** Returns true if the two records are equal apart from their numbers. */
     public boolean hasSameContent(TieBreakerRecord other) {
         return equals(new TieBreakerRecord(number, other.epoch, other.starts, other.alone));
     }
@@ -54,9 +55,9 @@ public record TieBreakerRecord(long number, Epoch epoch, NavigableMap<NodeId, Lo
     }
 
     /**
-     * Reads what {@link #text} has written.
+     * Parses a line that {@link #text} produced.
      *
-     * @throws IllegalArgumentException if the text has another format, for example that of a newer version
+     * @throws IllegalArgumentException if the text has another format, for example because a newer version wrote it
      */
     public static TieBreakerRecord of(long number, String text) {
         String[] words = text.trim().split(" ", -1);

@@ -3,9 +3,9 @@ package io.arewealive.core.consensus.step;
 /** Whether the cluster completes its pending writes. */
 public enum WriteProgress {
     NORMAL,
-    /** No write has completed for so long that leases may have run out. */
+    /** Writes have been pending for so long that leases may have expired. */
     DELAYED,
-    /** No write has completed for longer than a working disk or database needs. */
+    /** Writes have been pending for longer than a working disk or database would take. */
     STALLED;
 
     int code() {
@@ -16,7 +16,7 @@ public enum WriteProgress {
         };
     }
 
-    /** Treats a code of a newer version as normal. */
+    /** Decodes a code. An unknown code from a newer version is treated as {@code NORMAL}. */
     static WriteProgress of(int code) {
         return switch (code) {
             case 1 -> DELAYED;
