@@ -53,8 +53,9 @@ public final class JGroupsChannel implements Channel {
     private volatile boolean closed;
 
     /**
-     * Whether this node had no cluster when the channel was opened. Only then does it contact nodes before it is in their view: any other node
-     * may be a copy of a running one, which the membership protocol has to reject first.
+     * Whether this node belonged to no cluster when the channel was opened. Only such a node contacts other nodes
+     * before it is in their view. Any other node may be a copy of a running node, which the membership protocol must
+     * get the chance to reject first.
      */
     private volatile boolean isNewNode;
 
@@ -189,11 +190,15 @@ public final class JGroupsChannel implements Channel {
         Map<NodeId, PeerAddress> parsed = new HashMap<>();
         addresses.forEach((node, text) -> parsePeer(text).forEach(address -> parsed.put(node, address)));
         link.setMemberAddresses(parsed, suspendsView);
-        // If this data directory is a copy, the original answers at the address of the row.
+        // If this node's row has a different address, send a greeting there. If this data directory is a copy, the
+        // original node answers at that address.
         link.routeTo(options.self()).ifPresent(original -> link.send(original, encode(true, Bytes.EMPTY)));
     }
 
-    /** Returns the nodes that have sent frames over a connection that is still open, once member addresses are set. */
+    /**
+     * Returns the nodes that have sent frames over a connection that is still open. The list is empty until member
+     * addresses are set.
+     */
     List<NodeId> connectedNodes() {
         return link.routedNodes().stream().map(NodeAddress::node).toList();
     }
@@ -281,7 +286,8 @@ public final class JGroupsChannel implements Channel {
             if (frame.clusterId().equals(NO_CLUSTER)
                     && hasCluster()
                     && addressBook.isSecondProcess(from, frame.from())) {
-                // It learns of the cluster, but must not take the place of the member.
+                // Tell the second process about the cluster, but do not record its address, because it must not take
+                // the place of the member.
                 link.send(from, encode(true, Bytes.EMPTY));
                 return;
             }
@@ -382,7 +388,10 @@ public final class JGroupsChannel implements Channel {
             threads.newThread(JGroupsChannel.this::close, "copy").start();
         }
 
-        /** Handles a process with the same node id, met after each of the two had been alone: the one that started last leaves. */
+        /**
+         * Handles a frame from another process with this node's id, which can happen after both processes have run in
+         * isolation. The process that started last leaves the cluster.
+         */
         private void handleDuplicateNode(Address other, long incarnation) {
             Optional<Address> own = link.address();
             if (own.isEmpty() || own.get().equals(other)) {
@@ -405,7 +414,8 @@ public final class JGroupsChannel implements Channel {
             if (isNewNode) {
                 NodeAddress.of(address).ifPresent(addressBook::discovered);
             }
-            boolean mayHaveAsked = hasCluster() && addressBook.isUnknown(address); // before its address was known
+            // The node may have asked for the cluster id before its address was known.
+            boolean mayHaveAsked = hasCluster() && addressBook.isUnknown(address);
             boolean mayAdmit = !hasCluster() && link.isConnected(address);
             if (mayHaveAsked || mayAdmit) {
                 link.send(address, encode(true, Bytes.EMPTY));
@@ -415,9 +425,10 @@ public final class JGroupsChannel implements Channel {
         @Override
         public void discoveryRequested(Address caller) {
             if (!hasCluster()) {
+                // The greeting asks for the cluster id, long before there is a common view.
                 link.send(
                         caller,
-                        encode(true, Bytes.EMPTY)); // asks for the cluster id, long before there is a common view
+                        encode(true, Bytes.EMPTY));
             }
         }
 
@@ -427,8 +438,9 @@ public final class JGroupsChannel implements Channel {
         }
 
         /**
-         * Introduces this node to members that are not identified yet. In a small cluster, it also opens a connection to each member, whose end
-         * indicates the death of the peer; only one of two nodes connects. In a large one, connections are opened when they are needed.
+         * Sends a greeting to the view members that are not identified yet. In a small cluster, the greeting also opens
+         * a connection to each member, so that a closed connection can reveal that the peer has died; only one node of
+         * each pair connects. In a large cluster, connections are opened on demand.
          */
         private void greet() {
             List<Address> due;

@@ -8,7 +8,10 @@ import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.stack.Protocol;
 
-/** A {@code JChannel} that separates starting, which binds the port and fails immediately, from joining, which takes time. */
+/**
+ * A {@code JChannel} that splits connecting into two steps: starting, which binds the port and fails fast, and joining,
+ * which takes time.
+ */
 final class JoiningChannel extends JChannel {
 
     private final Supplier<Address> addresses;

@@ -137,8 +137,8 @@ final class ManagedChannel implements FrameLink {
     }
 
     /**
-     * Called when a member refuses to admit this node. The previous process of this node may not have been removed yet; but after repeated
-     * refusals, this node counts as a copy and leaves.
+     * Called when a member refuses to admit this node. A few refusals are tolerated, because this node's previous
+     * process may not have been removed yet. After repeated refusals, this node counts as a copy and leaves.
      */
     private void keptOut(String why, Listener listener) {
         if (keptOut.incrementAndGet() == MAX_JOIN_REJECTIONS && !closed) {
@@ -280,7 +280,10 @@ final class ManagedChannel implements FrameLink {
         return transport instanceof TcpTransport tcp ? tcp.dropped() : 0;
     }
 
-    /** Leaves gracefully if that is quick. Otherwise closes the sockets and leaves hung threads, which are daemon threads, behind. */
+    /**
+     * Leaves the view gracefully if that completes quickly. Otherwise closes the sockets and abandons any hung threads,
+     * which are daemon threads.
+     */
     @Override
     public void close() {
         if (closed) {

@@ -30,7 +30,7 @@ final class ProtocolBeans implements AutoCloseable {
         this.instance = ",cluster=" + cluster + ",node=" + node;
     }
 
-    /** Registers the MBeans of this stack in place of the previous ones. Logs those that cannot be registered. */
+    /** Registers the MBeans of this stack in place of the previous ones. A failed registration is only logged. */
     void registerAll(JChannel channel) {
         close();
         register("type=Channel" + instance, channel);

@@ -33,7 +33,8 @@ public final class ProtocolStack {
     private static final int MAX_WORKERS = 64;
     private static final int WORKER_IDLE_MILLIS = 5_000;
     private static final int WINDOW = 128;
-    private static final int RETRANSMIT_MILLIS = 1_000; // little is lost over TCP, and each check costs CPU time
+    // The interval is long because TCP loses few messages, and each check costs CPU time.
+    private static final int RETRANSMIT_MILLIS = 1_000;
     private static final int MAX_JOIN_ATTEMPTS = 25;
     private static final int LEAVE_MILLIS = 300;
 
@@ -54,8 +55,10 @@ public final class ProtocolStack {
                 .setMaxThreads(MAX_WORKERS)
                 .setKeepAliveTime(WORKER_IDLE_MILLIS)
                 .setIncreaseMaxSizeDynamically(false);
-        transport.setBundler(new NoBundler()); // the transport has a queue for each destination instead
-        transport.logDiscardMsgs(false); // other clusters in the same network are normal
+        // Do not bundle, because the transport has its own queue for each destination.
+        transport.setBundler(new NoBundler());
+        // Do not log discarded messages, because other clusters in the same network are normal.
+        transport.logDiscardMsgs(false);
         transport.logDiscardMsgsVersion(false);
     }
 
@@ -119,8 +122,9 @@ public final class ProtocolStack {
                 .setLeaveTimeout(LEAVE_MILLIS)
                 .logCollectMessages(false)
                 .logViewWarnings(false);
+        // Keep the largest subgroup's coordinator in a merge, because a new coordinator must connect to all members.
         membership.setMembershipChangePolicy(
-                new LargestWinningPolicy()); // a new coordinator has to connect to all members
+                new LargestWinningPolicy());
         NAKACK4 broadcast = new Broadcast();
         broadcast.capacity(WINDOW).logDiscardMessages(false).logNotFoundMessages(false);
         broadcast.setXmitInterval(RETRANSMIT_MILLIS);
@@ -130,14 +134,17 @@ public final class ProtocolStack {
         return List.of(merge, suspicion, broadcast, unicast, membership);
     }
 
-    /** A new member may acknowledge before this node has installed its view. JGroups ignores that, too, but logs a warning. */
+    /**
+     * A NAKACK4 that silently ignores acknowledgments from non-members. A new member may acknowledge a message before
+     * this node has installed the new view. JGroups ignores such an acknowledgment too, but logs a warning.
+     */
     static final class Broadcast extends NAKACK4 {
 
         Broadcast() {
             setId(ClassConfigurator.getProtocolId(NAKACK4.class));
         }
 
-        /** Returns the name of its MBean. */
+        /** Returns the name of the base protocol, which is used to name the MBean. */
         @Override
         public String getName() {
             return NAKACK4.class.getSimpleName();
@@ -152,8 +159,8 @@ public final class ProtocolStack {
     }
 
     /**
-     * Limits the messages that arrive before the first message of their sender, which JGroups otherwise keeps forever. Dropped messages are
-     * retransmitted.
+     * A UNICAST4 that limits the cache of messages that arrive before their sender's first message. JGroups would
+     * otherwise keep such messages forever. Dropped messages are retransmitted.
      */
     private static final class Unicast extends UNICAST4 {
 

@@ -260,8 +260,8 @@ public final class BootstrapConsensus {
         if (answer.promiseChanged()) {
             effects.add(new Effect.StorePromise(++lastWrite, acceptor.promise()));
         }
+        // Wait for the last write even if the promise is unchanged, because it may not be on disk yet.
         delayedReplies.add(new DelayedReply(
-                // Wait for the last write even if the promise is unchanged, because it may not be on disk yet.
                 lastWrite, to, answer.word()));
         sendDurableReplies();
     }
@@ -298,10 +298,10 @@ public final class BootstrapConsensus {
         highestRound++;
         var ballots = new BootstrapBallot(new Ballot(highestRound, self), quorum());
         attempt = Optional.of(ballots);
+        // The other nodes are asked only after the ballot is on this node's disk.
         receive(
                 self,
                 place.orElseThrow(),
-                // The other nodes are asked only after the ballot is on this node's disk.
                 new Prepare(ballots.ballot()));
     }
 

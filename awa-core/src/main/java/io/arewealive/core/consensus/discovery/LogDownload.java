@@ -54,7 +54,7 @@ public final class LogDownload {
     }
 
     /**
-     * Adds those of the given blocks that are needed next. Returns false if the next needed block is not among them.
+     * Adds the next needed blocks from the given map. Returns false if the map does not contain the next needed block.
      */
     public boolean add(Map<LogBlock.Key, LogBlock> blocks) {
         Optional<LogBlock.Key> first = next();

@@ -400,8 +400,8 @@ public final class ClusterState {
 
         void beginEpoch() {
             kv.raiseTokens(FencingTokens.floorAt(timeMillis));
+            // Reset the applied indexes, because the other nodes start the new epoch with empty logs.
             progress.replaceAll(
-                    // Reset the applied indexes, because the other nodes start the new epoch with empty logs.
                     (node, was) -> new NodeProgress(was.incarnation(), 0));
         }
 

@@ -42,7 +42,7 @@ public interface FrameLink {
         return false;
     }
 
-    /** Returns the physical address of a member, for messages. */
+    /** Returns the physical address of a member as text, for log and error messages. */
     String describeAddress(Address member);
 
     /** Sends a frame, or drops it. Never blocks. */
@@ -57,12 +57,15 @@ public interface FrameLink {
     /** Sets the addresses in the node table; see {@code Channel.setMemberAddresses}. */
     default void setMemberAddresses(Map<NodeId, PeerAddress> addresses, boolean suspendsView) {}
 
-    /** Returns the destination for a node that needs no view; empty if there is none. */
+    /** Returns the address at which a node can be reached without a common view; empty if there is none. */
     default Optional<Address> routeTo(NodeId node) {
         return Optional.empty();
     }
 
-    /** Returns the nodes that are connected without a view. */
+    /**
+     * Returns the nodes that are connected to this node, independently of the view. The list is empty until member
+     * addresses are set.
+     */
     default List<NodeAddress> routedNodes() {
         return List.of();
     }

@@ -9,10 +9,11 @@ import org.jgroups.util.MaxOneThreadPerSender;
 import org.jgroups.util.MessageBatch;
 
 /**
- * Passes frames up on the thread that has read them, so a busy pool cannot delay them and the order of each sender is preserved.
+ * The message processing policy of the transport. It delivers frames on the thread that read them, so a busy pool
+ * cannot delay them and each sender's order is preserved.
  *
- * <p>Other messages of members are processed by JGroups, which keeps a queue per sender until the view changes; non-members get no queue.
- * Tests isolate nodes here, because all received messages pass this class.
+ * <p>JGroups processes all other messages. It keeps a queue for each member until the view changes; non-members get no
+ * queue. Tests isolate nodes here, because all received messages pass through this class.
  */
 public final class FramePolicy extends MaxOneThreadPerSender {
 

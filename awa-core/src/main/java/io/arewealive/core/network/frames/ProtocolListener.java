@@ -19,15 +19,15 @@ public interface ProtocolListener {
     void discoveryRequested(Address caller);
 
     /**
-     * Called while the view is suspended for a peer that has asked for a view, or to which this node has connected. The peer may know neither this
-     * node nor its cluster.
+     * Called when this node should introduce itself to a peer while the view is suspended: the peer has sent a
+     * discovery request, or this node has connected to it. The peer may know neither this node nor its cluster.
      */
     void greetingNeeded(Address peer);
 
     /** Called when a peer has connected, before its handshake. */
     void connectionAccepted();
 
-    /** Called when the connection to a member has ended. */
+    /** Called when the connection to a member has closed. */
     void connectionClosed(Address member);
 
     /** Called with the configured peer addresses that lead to this node itself. */
@@ -36,16 +36,21 @@ public interface ProtocolListener {
     /** Called with the configured peer addresses whose host names currently cannot be resolved. */
     void unresolvedNamesChanged(Set<String> addresses);
 
-    /** Called with the number of hosts to which a configured peer address resolves, when it has changed. */
+    /** Called when the number of hosts to which a configured peer address resolves has changed. */
     default void nameResolved(String address, int hosts) {}
 
     /** Called when the membership rejects this node, because another process with its id is a member. */
     void duplicateNodeFound(String message);
 
-    /** Returns the encoded status for a client at this address that is not a node; empty if it gets none. */
+    /**
+     * Returns the encoded status for a non-node client at this address, or empty if the client must not get an answer.
+     */
     Optional<Bytes> encodedStatus(String from, UUID clusterId);
 
-    /** Called with the exit proof of a process that is said to have ended; it has not been verified. */
+    /**
+     * Called when a client reports that a process has exited. The secret that is meant to prove the exit has not been
+     * verified.
+     */
     void exitNoticeReceived(String secret);
 
     /** Called when received data is rejected. */

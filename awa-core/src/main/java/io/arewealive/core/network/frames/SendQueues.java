@@ -36,7 +36,10 @@ public final class SendQueues<D> {
      */
     public record Limits(int packets, long bytes, int destinations) {}
 
-    /** Waiting packets are written together up to this size, because a write costs more than most of them. */
+    /**
+     * Waiting packets are batched into one write up to this size, because the overhead of a write exceeds the cost of a
+     * typical packet.
+     */
     private static final int MAX_BATCH_BYTES = 16 << 10;
 
     private final Executor executor;
@@ -137,7 +140,7 @@ public final class SendQueues<D> {
                 orderly = true;
             } finally {
                 if (!orderly) {
-                    release(); // an Error ends this thread, but the queue must remain usable
+                    release(); // Reset the queue: an Error terminates this thread, but the queue must remain usable.
                 }
             }
         }

@@ -14,19 +14,28 @@ import org.jgroups.PhysicalAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where nodes have been seen, and selects the former members that are contacted several times a second. A node that has lost its data and
- * is started as the first node knows no address, so it learns of its cluster only from these calls, and waits for them before it bootstraps another
- * one. Thread-safe.
+ * Remembers the addresses at which nodes have been seen, and selects the former members that are contacted several
+ * times per second. A node that has lost its data and is started as the first node knows no addresses. It learns of its
+ * cluster only from these contacts, and waits for them before it bootstraps a new cluster. Thread-safe.
  */
 final class AbsentNodes {
 
-    /** How long an address is called after it was last that of a member, or was last found in the node table or the settings. */
+    /**
+     * How long an address is still contacted after it last belonged to a member, or was last found in the node table or
+     * the settings.
+     */
     static final Duration RETENTION = Duration.ofMinutes(5);
 
-    /** How long after its own start this node calls all configured addresses: it cannot know which of them were those of members. */
+    /**
+     * How long after startup this node contacts all configured addresses, because it cannot know which of them belonged
+     * to members.
+     */
     static final Duration STARTUP = Duration.ofMinutes(1);
 
-    /** Limits the calls after the loss of many nodes. The periodic search reaches the others. */
+    /**
+     * The maximum number of addresses contacted at once after many nodes are lost. The periodic search reaches the
+     * remaining addresses.
+     */
     static final int MAX_CALLED = 16;
 
     private static final int MAX_ENTRIES = 512;
@@ -35,13 +44,22 @@ final class AbsentNodes {
     private final LongSupplier nanos;
     private final Map<PhysicalAddress, Member> members = new BoundedMap<>(MAX_ENTRIES);
 
-    /** Limited separately, because a client can claim any number of addresses, which must not displace those of members. */
+    /**
+     * The addresses that have sent discovery requests. They have a separate limit, because a client can claim any
+     * number of addresses, which must not displace the addresses of members.
+     */
     private final Set<PhysicalAddress> requesters = BoundedMap.set(MAX_REQUESTERS);
 
     private final Map<NodeId, PhysicalAddress> latestAddresses = new BoundedMap<>(MAX_ENTRIES);
     private final long startNanos;
 
-    /** When an address was last in a view, or the start of this node if it never was; and until when it is called. */
+    /**
+     * The contact history of an address.
+     *
+     * @param wasSeen whether the address was ever in a view
+     * @param seenNanos when the address was last in a view, or this node's startup time if it never was
+     * @param untilNanos until when the address is contacted
+     */
     private record Member(boolean wasSeen, long seenNanos, long untilNanos) {}
 
     AbsentNodes(LongSupplier nanos) {
@@ -53,12 +71,15 @@ final class AbsentNodes {
     synchronized void seen(Collection<PhysicalAddress> addresses) {
         long now = nanos.getAsLong();
         for (PhysicalAddress address : addresses) {
-            members.remove(address); // the oldest entry is dropped first
+            members.remove(address); // reinsert, because the oldest entry is evicted first
             members.put(address, new Member(true, now, now + RETENTION.toNanos()));
         }
     }
 
-    /** Records where a member is, and forgets the address that it has left. That may be given to a node of another cluster. */
+    /**
+     * Records a member's current address and forgets its previous one, which may be reassigned to a node of another
+     * cluster.
+     */
     synchronized void located(NodeId node, PhysicalAddress address) {
         PhysicalAddress former = latestAddresses.put(node, address);
         if (former != null && !former.equals(address) && !latestAddresses.containsValue(former)) {
@@ -78,7 +99,10 @@ final class AbsentNodes {
         }
     }
 
-    /** Records that an address has left the node table, as when this node has started with an outdated one. */
+    /**
+     * Forgets an address that was removed from the node table, unless a member was seen there. This happens when this
+     * node started with an outdated table.
+     */
     synchronized void unconfigured(PhysicalAddress address) {
         if (!wasSeen(address)) {
             members.remove(address);
@@ -101,13 +125,13 @@ final class AbsentNodes {
         return members.keySet().stream().filter(this::wasSeen).toList();
     }
 
-    /** Returns whether an address is or was that of a member. */
+    /** Returns true if a current or former member was seen at this address. */
     synchronized boolean wasSeen(PhysicalAddress address) {
         Member known = members.get(address);
         return known != null && known.wasSeen();
     }
 
-    /** Returns the addresses to call now, those that were lost last first. */
+    /** Returns the addresses to contact now, most recently lost first. */
     synchronized List<PhysicalAddress> toCall(Predicate<PhysicalAddress> isConnected) {
         long now = nanos.getAsLong();
         return members.entrySet().stream()

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jgroups.Address;
 
 /**
- * Maps the JGroups addresses of view members, and of other nodes that have sent frames, to node ids. If a node has several addresses, the
- * one of its latest start is used.
+ * Maps JGroups addresses to node ids, for view members and for other nodes that have sent frames. If a node has several
+ * addresses, the address of its latest incarnation is used.
  */
 public final class AddressBook {
 
@@ -24,7 +24,7 @@ public final class AddressBook {
     private final Map<NodeId, NodeAddress> members = new HashMap<>();
     private List<Address> view = List.of();
 
-    /** Two addresses in the same view that belong to different starts of one node. */
+    /** Two addresses in the same view that belong to different incarnations of one node. */
     public record DuplicateMember(NodeAddress previous, NodeAddress later) {}
 
     /** Replaces the view and returns the nodes that it contains twice. */
@@ -48,13 +48,16 @@ public final class AddressBook {
         return false;
     }
 
-    /** Records an address that another node has named. It is used only as long as its node is not in the view and has sent no frame. */
+    /**
+     * Records an address that was learned through discovery. It is used only while its node is not in the view and has
+     * sent no frame.
+     */
     public synchronized void discovered(NodeAddress address) {
         discovered.merge(
                 address.node(), address, (known, named) -> known.incarnation() < named.incarnation() ? named : known);
     }
 
-    /** Returns whether an address is outside the view, although another one of the same node is in it. */
+    /** Returns true if this address is not in the view, but another address of the same node is. */
     public synchronized boolean isSecondProcess(Address address, NodeId node) {
         return members.containsKey(node) && !view.contains(address);
     }

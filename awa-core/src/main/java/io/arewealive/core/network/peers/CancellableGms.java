@@ -18,8 +18,8 @@ import org.jgroups.protocols.pbcast.JoinRsp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JGroups membership protocol, extended so that joining can be cancelled, because a closing channel need not wait for responses, and so
- * that duplicate nodes are rejected.
+ * The JGroups membership protocol with two extensions: joining can be canceled, so that a closing channel need not wait
+ * for responses, and duplicate nodes are rejected.
  */
 public final class CancellableGms extends GMS {
 
@@ -37,7 +37,11 @@ public final class CancellableGms extends GMS {
         rejectionListener = onRefusal;
     }
 
-    /** Used by the roles of the protocol, which log each attempt to join, and call a view without peers a new cluster. AWA reports the outcome itself. */
+    /**
+     * Returns a logger that demotes warnings and info messages to debug level. The GMS role implementations use this
+     * logger to report each join attempt, and to describe a view without peers as a new cluster. AWA reports the
+     * outcome itself.
+     */
     @Override
     public Log getLog() {
         return (Log) Proxy.newProxyInstance(
@@ -49,12 +53,14 @@ public final class CancellableGms extends GMS {
                 });
     }
 
-    /** Makes a join in progress end without a view. */
+    /** Aborts a join in progress, without installing a view. */
     public void cancelJoin() {
         joinCancelled.set(true);
     }
 
-    /** Ignores requests while this node has no view, for which JGroups would log warnings. */
+    /**
+     * Processes membership requests only if this node has a view. Without a view, JGroups would log warnings for them.
+     */
     @Override
     protected void process(Collection<GmsImpl.Request> requests) {
         if (view != null) {

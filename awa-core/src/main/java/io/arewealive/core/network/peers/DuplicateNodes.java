@@ -14,7 +14,10 @@ import org.jgroups.Address;
  */
 public final class DuplicateNodes {
 
-    /** The remedy deletes nothing, because the restored data may be the only copy. */
+    /**
+     * The advice in the error message for a duplicate node. It suggests no deletion, because the restored data may be
+     * the only copy.
+     */
     public static final String REMEDY =
             "its data directory is a copy, or was restored while the original cluster is still running: to keep this server,"
                     + " stop the other server (after a restore, all servers of the original cluster) and start this one again;"
@@ -28,7 +31,7 @@ public final class DuplicateNodes {
         this.placeOf = placeOf;
     }
 
-    /** Returns the reason to reject this node; empty if it may join. */
+    /** Returns the reason to reject the joining node; empty if it may join. */
     Optional<String> rejectionReason(Address newcomer, Collection<Address> members, Address self) {
         return NodeAddress.of(newcomer)
                 .flatMap(wanted -> members.stream()
@@ -45,8 +48,8 @@ public final class DuplicateNodes {
     }
 
     /**
-     * Returns whether the member still runs at another address. A member at the address of the new node has ended, because only one process
-     * can listen there.
+     * Returns true if the member is still running at a different address than the new node. A member at the same
+     * address must have exited, because only one process can listen there.
      */
     private boolean isAliveElsewhere(Address member, Address newcomer) {
         return isAlive.test(member) && !placeOf.apply(member).equals(placeOf.apply(newcomer));

@@ -11,25 +11,28 @@ import org.jgroups.Address;
 import org.jgroups.util.ExtendedUUID;
 
 /**
- * The JGroups address of one start of a node.
+ * The JGroups address of one incarnation of a node.
  *
- * <p>Its 128 bits are random, so a restarted node is never mistaken for its previous process. The node id and the incarnation are part of
- * the address, so a view identifies its members.
+ * <p>Its 128 bits are random, so a restarted node is never mistaken for its previous process. The node id and the
+ * incarnation are part of the address, so a view identifies its members.
  *
  * @param address the address in JGroups
  * @param node the id of the node
- * @param incarnation identifies the start of the node
+ * @param incarnation identifies one startup of the node
  */
 public record NodeAddress(Address address, NodeId node, long incarnation) {
 
     private static final byte[] KEY = "awa".getBytes(StandardCharsets.US_ASCII);
 
-    /** Creates a new address for this start. */
+    /** Creates a new address for this incarnation of a node. */
     public static ExtendedUUID create(NodeId node, long incarnation) {
         return identifying(ExtendedUUID.randomUUID(), node, incarnation);
     }
 
-    /** Returns an address for whichever process of a node is running. Other nodes ignore messages to it. */
+    /**
+     * Returns a wildcard address that matches whichever process of the node is running. Other nodes ignore messages to
+     * this address.
+     */
     static ExtendedUUID ofAnyStart(NodeId node) {
         UUID id = node.value();
         return identifying(new ExtendedUUID(id.getMostSignificantBits(), id.getLeastSignificantBits()), node, 0);
@@ -41,7 +44,7 @@ public record NodeAddress(Address address, NodeId node, long incarnation) {
         return address.put(KEY.clone(), value);
     }
 
-    /** Returns whether this is the address of {@link #ofAnyStart}. */
+    /** Returns true if this is a wildcard address from {@link #ofAnyStart}. */
     public boolean isAnyStart() {
         return incarnation == 0 && address.equals(ofAnyStart(node));
     }

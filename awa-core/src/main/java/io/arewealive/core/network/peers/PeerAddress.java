@@ -45,7 +45,7 @@ public record PeerAddress(String host, int port) {
         return Node.address(host, port);
     }
 
-    /** Returns the IP address if the host is one and needs no name lookup. */
+    /** Returns the IP address if the host is an IP literal, which needs no name lookup. */
     Optional<InetAddress> literal() {
         if (!IPV4.matcher(host).matches() && host.indexOf(':') < 0) {
             return Optional.empty();

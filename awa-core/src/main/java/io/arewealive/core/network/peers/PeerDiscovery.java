@@ -41,14 +41,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Discovers other nodes at the configured addresses and at addresses where nodes have been seen before.
  *
- * <p>In each search, every host name is resolved again, all its addresses are contacted, and the order is random. No address delays
- * another: host names are resolved on pool threads, and the transport has a queue for each destination. A search ends early when each
- * address has responded or cannot be reached.
+ * <p>In each search, every host name is resolved again, and all its addresses are contacted in random order. No address
+ * delays another: host names are resolved on pool threads, and the transport has a queue for each destination. A search
+ * completes early when each address has responded or is unreachable.
  *
- * <p>The traffic of an idle cluster grows at most linearly with the number of nodes. Only one randomly chosen member of the view is
- * contacted, and only in some searches, to notice that it has another view; a member that is connected already is preferred. A starting node
- * asks a few addresses first, and the rest only if none of them responds. Of the addresses in a response, only the coordinator is
- * forwarded to the merge protocol, because that protocol sends a message to each address it receives, and only coordinators merge.
+ * <p>The traffic of an idle cluster grows at most linearly with the number of nodes. Only some searches contact a
+ * member of the view, to detect that it has a different view. They contact just one random member, preferably one that
+ * is already connected. A starting node asks a few addresses first, and the rest only if none of them responds. Of the
+ * addresses in a response, only the coordinator is forwarded to the merge protocol, because that protocol sends a
+ * message to each address it receives, and only coordinators merge.
  */
 public final class PeerDiscovery extends Discovery {
 
@@ -61,21 +62,24 @@ public final class PeerDiscovery extends Discovery {
     private static final int MAX_CONTACTS_PER_SEARCH = 16;
 
     /**
-     * The number of members that are asked for an unknown address. All members need the address at the same time, when its node has just
-     * joined.
+     * The number of members that are asked for an unknown address. It is small because all members need the address at
+     * the same time, just after its node has joined.
      */
     private static final int MEMBERS_ASKED_FOR_ADDRESS = 2;
 
     /**
-     * The number of times to wait for responses to the initial search. A node that receives none creates its own view, which must then be
-     * merged; on a busy machine that takes longer than waiting.
+     * How many timeouts the initial search waits for a first response. A node that receives no response creates its own
+     * view, which must then be merged; on a busy machine, that takes longer than waiting.
      */
     private static final int MAX_QUICK_ATTEMPTS = 10;
 
     /** The number of addresses that a starting node asks first. */
     private static final int FIRST_CONTACTS = Ring.MAX_SMALL_CLUSTER;
 
-    /** The number of members that call absent nodes. The oldest ones do, since they have seen the most nodes. */
+    /**
+     * The number of members that contact absent nodes. The oldest members do this, because they have seen the most
+     * nodes.
+     */
     public static final int CALLERS = 3;
 
     private final HostResolver resolver;
@@ -102,21 +106,25 @@ public final class PeerDiscovery extends Discovery {
         this.resolver = resolver;
         this.executor = executor;
         this.random = random;
-        return_entire_cache = true; // so that any member can name the coordinator to a new node
+        // Respond with all known members, so that any member can tell a new node who the coordinator is.
+        return_entire_cache = true;
         setId(ClassConfigurator.getProtocolId(TCPPING.class));
     }
 
-    /** Sets the test for the addresses of this node, which are never contacted. */
+    /** Sets the predicate that recognizes this node's own addresses, which are never contacted. */
     public void setOwnAddresses(Predicate<IpAddress> ownAddresses) {
         self = ownAddresses;
     }
 
-    /** Sets the test for the addresses to which there is a connection. */
+    /** Sets the predicate that tells whether this node is connected to an address. */
     public void setConnectedAddresses(Predicate<PhysicalAddress> connected) {
         isConnected = connected;
     }
 
-    /** Sets the listener for name lookups, called in each search; the list is empty if the name cannot be resolved. */
+    /**
+     * Sets the listener that receives the name lookup results of each search. The list is empty if the name cannot be
+     * resolved.
+     */
     public void onResolution(BiConsumer<PeerAddress, List<InetAddress>> listener) {
         resolutionListener = listener;
     }
@@ -126,7 +134,10 @@ public final class PeerDiscovery extends Discovery {
         requestListener = listener;
     }
 
-    /** Sets the listener that is called as long as a configured address or a recent member is missing from the view. */
+    /**
+     * Sets the listener that is called repeatedly while a configured address or a recent member is missing from the
+     * view.
+     */
     public void onMissingNode(Runnable listener) {
         missingListener = listener;
     }
@@ -145,7 +156,10 @@ public final class PeerDiscovery extends Discovery {
         }
     }
 
-    /** Sends a discovery request to the {@link AbsentNodes}. In a large cluster, a member without a connection is not absent. Does not block. */
+    /**
+     * Sends a discovery request to the {@link AbsentNodes}. In a large cluster, a view member does not count as absent
+     * just because there is no connection to it. Does not block.
+     */
     public void callAbsentNodes() {
         View current = view;
         if (viewMode.isSuspended() || current == null || current.getMembers().indexOf(local_addr) >= CALLERS) {
@@ -160,8 +174,9 @@ public final class PeerDiscovery extends Discovery {
     }
 
     /**
-     * Reports that this node has opened a connection. At the address of a member, another process may listen now, which ignores messages for its
-     * predecessor and must learn of the cluster. Thread-safe.
+     * Handles a new outbound connection by sending a discovery request if a member was seen at that address. A new
+     * process may be listening there, which ignores messages for its predecessor and must learn of the cluster.
+     * Thread-safe.
      */
     public void connected(PhysicalAddress address) {
         if (absentNodes.wasSeen(address)) {
@@ -177,7 +192,7 @@ public final class PeerDiscovery extends Discovery {
         }
     }
 
-    /** Ends the wait for responses. Thread-safe. */
+    /** Stops waiting for responses to the current search. Thread-safe. */
     public void cancelSearch() {
         Search search = currentSearch;
         if (search != null) {
@@ -187,7 +202,7 @@ public final class PeerDiscovery extends Discovery {
 
     @Override
     public boolean isDynamic() {
-        return false; // so that a new member learns the addresses of the others from the coordinator
+        return false; // Return false so that the coordinator sends the addresses of the other members to a new member.
     }
 
     @Override
@@ -234,7 +249,7 @@ public final class PeerDiscovery extends Discovery {
         return result;
     }
 
-    /** Remembers the addresses of the other members of the view, as far as they are known, and returns them. */
+    /** Records and returns the known addresses of the other members of the view. */
     private List<PhysicalAddress> rememberMembers() {
         View current = view;
         List<PhysicalAddress> addresses = new ArrayList<>();
@@ -263,8 +278,8 @@ public final class PeerDiscovery extends Discovery {
         super.addResponse(response, overwrite);
         silentAddresses.responded(response.getPhysicalAddr());
         Search search = currentSearch;
-        // a member responds with all members in any order, and the search must not end before the coordinator is among
-        // them
+        // Mark an address as done only if it is not a member. A member responds with all members in any order, and the
+        // search must not complete before the coordinator is among the responses.
         if (search != null && response.getPhysicalAddr() != null && !response.isServer()) {
             search.done(response.getPhysicalAddr());
         }
@@ -301,7 +316,7 @@ public final class PeerDiscovery extends Discovery {
         return places;
     }
 
-    /** Forwards each coordinator in the responses once. */
+    /** Returns a consumer that forwards only coordinators to the merge protocol, each of them once. */
     private static Consumer<PingData> coordinators(Consumer<PingData> merging) {
         Set<Address> forwarded = ConcurrentHashMap.newKeySet();
         return found -> {

@@ -6,14 +6,19 @@ import org.jgroups.PhysicalAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces the requests to addresses that have never responded, such as those of nodes that were never started.
+ * Backs off the discovery requests to addresses that have never responded, such as the addresses of nodes that were
+ * never started.
  *
- * <p>Such an address is contacted after 1, 2, 4 … searches, up to every {@value #MAX_ATTEMPTS} searches. An address that has responded once
- * is contacted in each search, so that a cluster recovers quickly from a network failure. Thread-safe.
+ * <p>Such an address is contacted after 1, 2, 4 … searches, up to every {@value #MAX_ATTEMPTS} searches. An address
+ * that has responded once is contacted in each search, so that a cluster recovers quickly from a network failure.
+ * Thread-safe.
  */
 final class SilentAddresses {
 
-    /** About one minute at the usual interval. A node that starts contacts the others itself. */
+    /**
+     * The longest interval between two requests to a silent address, in searches. This is usually about one minute,
+     * which is acceptable because a starting node contacts the other nodes itself.
+     */
     static final int MAX_ATTEMPTS = 64;
 
     private static final int MAX_ENTRIES = 4_096;

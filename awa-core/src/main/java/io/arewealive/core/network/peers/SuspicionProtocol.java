@@ -20,14 +20,15 @@ import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the place of a JGroups failure detection protocol, but forwards the suspicions of AWA's own failure detector to the JGroups
- * membership.
+ * Replaces the failure detection protocol of JGroups by forwarding the suspicions of AWA's own failure detector to the
+ * JGroups membership.
  *
- * <p>A suspicion holds until it is withdrawn, and is repeated while it has no effect, because a running merge discards it. A node that
- * returns to a view is spared until the next round, because its heartbeats may still be on their way.
+ * <p>A suspicion holds until it is withdrawn. It is repeated as long as it has no effect, because a running merge
+ * discards it. A node that returns to a view is not suspected until the next round, because its heartbeats may still be
+ * in transit.
  *
- * <p>The protocol itself detects only one case: a restarted process leaves its previous address in the view, under the same node id. The
- * previous address is suspected as soon as nothing listens there.
+ * <p>This protocol detects only one case itself: a restarted process leaves its previous address in the view, under the
+ * same node id. The previous address is suspected as soon as nothing listens there.
  */
 public final class SuspicionProtocol extends Protocol {
 
@@ -45,8 +46,8 @@ public final class SuspicionProtocol extends Protocol {
      * Creates the protocol.
      *
      * @param again the interval after which a suspicion without effect is repeated
-     * @param isGone returns whether nothing listens any longer at the first address, given the address of a later start of the same node as
-     *     the second
+     * @param isGone takes the addresses of an earlier and a later incarnation of the same node, and returns true if
+     *     nothing listens at the earlier address anymore
      */
     public SuspicionProtocol(Duration again, BiPredicate<Address, Address> isGone, ViewMode viewMode) {
         this.viewMode = viewMode;
@@ -62,8 +63,9 @@ public final class SuspicionProtocol extends Protocol {
     }
 
     /**
-     * Reports the current suspicions on a pool thread, because a coordinator installs the new view on the reporting thread, and waits for its
-     * acknowledgements. While the view is suspended, all other members are suspected, so that this node ends up in a view of its own.
+     * Reports the current suspicions on a pool thread, because a coordinator installs the new view on the reporting
+     * thread and waits there for acknowledgments. While the view is suspended, all other members are suspected, so that
+     * this node ends up in a view by itself.
      */
     public void reportLater() {
         getTransport().getTimer().execute(() -> report(false));
@@ -170,7 +172,7 @@ public final class SuspicionProtocol extends Protocol {
         }
     }
 
-    /** Returns the members that are previous starts of another member and no longer reachable. */
+    /** Returns the members that are earlier incarnations of another member and are no longer reachable. */
     private Set<Address> previousStarts() {
         Map<NodeId, NodeAddress> newest = new HashMap<>();
         List<NodeAddress> known =

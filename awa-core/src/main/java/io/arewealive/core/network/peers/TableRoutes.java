@@ -20,10 +20,12 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.stack.IpAddress;
 
 /**
- * Finds nodes without a view. A node that has sent a frame is reached through that connection as long as it lasts, and any other at its address in
- * the node table. Nothing outlives a connection, so a node that has restarted or moved is never addressed as its former process.
+ * Routes messages to nodes without using the JGroups view. A node that has sent a frame is reached through that
+ * connection while it stays open. Any other node is reached at its address in the node table. A sender is forgotten
+ * when its connection closes, so messages for a node that has restarted or moved are never addressed to its previous
+ * process.
  *
- * <p>Does nothing until it has been given addresses. Thread-safe.
+ * <p>This class does nothing until it has been given addresses. Thread-safe.
  */
 public final class TableRoutes {
     private static final int MAX_WAITING_PER_LOOKUP = 16;
@@ -45,7 +47,8 @@ public final class TableRoutes {
      * Creates empty routes.
      *
      * @param lookups resolves host names
-     * @param duplicateWait how long a node that is not at the address of its row contacts only that address, where the original of a copy answers
+     * @param duplicateWait if this node's row has a different address, how long this node initially contacts only that
+     *     address. If this node is a copy, the original node answers there
      */
     public TableRoutes(
             NodeId self, HostResolver resolver, Executor lookups, LongSupplier nanos, Duration duplicateWait) {
@@ -56,7 +59,10 @@ public final class TableRoutes {
         this.duplicateWaitNanos = duplicateWait.toNanos();
     }
 
-    /** Replaces the addresses of the node table. They include this node only if its row has another address. */
+    /**
+     * Replaces the addresses from the node table. They include this node only if the address in its row differs from
+     * its actual address.
+     */
     public synchronized void setAddresses(Map<NodeId, PeerAddress> addresses) {
         if (!isUsed) {
             silentUntilNanos = nanos.getAsLong() + (addresses.containsKey(self) ? duplicateWaitNanos : 0);
@@ -119,7 +125,10 @@ public final class TableRoutes {
         return rows.containsKey(node) ? Optional.of(NodeAddress.ofAnyStart(node)) : Optional.empty();
     }
 
-    /** Passes the address in the row of a node to an action, possibly on another thread; or does nothing if there is none now. Never blocks. */
+    /**
+     * Resolves a node's address from the node table and passes it to the action, possibly on another thread. Does
+     * nothing if no address is available at present. Never blocks.
+     */
     public void withAddressOf(NodeId node, Consumer<PhysicalAddress> action) {
         rowOf(node)
                 .ifPresent(row -> row.literal()
@@ -155,7 +164,7 @@ public final class TableRoutes {
             var address = new IpAddress(resolver.first(row.host()), row.port());
             takeWaiting(node).forEach(action -> action.accept(address));
         } catch (UnknownHostException e) {
-            takeWaiting(node); // the node is unreachable, which the failure detector reports
+            takeWaiting(node); // Drop the waiting actions. The node is unreachable, which the failure detector reports.
         }
     }
 

@@ -1,6 +1,9 @@
 package io.arewealive.core.network.peers;
 
-/** Whether the view of a channel is suspended, as in a cluster of more than twenty nodes. All protocols of the channel share it. Thread-safe. */
+/**
+ * Holds whether the JGroups view of a channel is suspended, as it is in a cluster of more than twenty nodes. All
+ * protocols of the channel share this object. Thread-safe.
+ */
 public final class ViewMode {
     private volatile boolean isSuspended;
 
@@ -8,7 +11,7 @@ public final class ViewMode {
         return isSuspended;
     }
 
-    /** Suspends or resumes the view, and returns whether that is a change. */
+    /** Suspends or resumes the view. Returns true if the mode has changed. */
     public synchronized boolean setSuspended(boolean suspended) {
         boolean changes = isSuspended != suspended;
         isSuspended = suspended;

@@ -10,8 +10,9 @@ import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Separates the membership protocols of JGroups from the network while the view is suspended. To them this is a network partition, from which they
- * recover by a merge. Frames are not affected, because they leave the stack below this protocol.
+ * Disconnects the membership protocols of JGroups from the network while the view is suspended. These protocols see a
+ * network partition, and later recover from it with a merge. Frames are not affected, because they leave the stack
+ * below this protocol.
  */
 public final class ViewSwitch extends Protocol {
     private static final short DISCOVERY = ClassConfigurator.getProtocolId(TCPPING.class);

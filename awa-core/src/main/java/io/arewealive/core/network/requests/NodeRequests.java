@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Sends requests of this node to other nodes and handles requests that it receives. The number of pending requests is limited; further
- * requests are refused with that reason. Thread-safe.
+ * Sends this node's requests to other nodes and handles the requests that it receives. The number of pending requests
+ * is limited; further requests are refused with a message that says so. Thread-safe.
  */
 public final class NodeRequests implements Requests, AutoCloseable {
 
@@ -51,11 +51,11 @@ public final class NodeRequests implements Requests, AutoCloseable {
     private final ElasticExecutor executor;
     private final ScheduledThreadPoolExecutor timer;
 
-    /** A pending question to one node. */
+    /** A request to one node that has not been answered yet. */
     private record PendingQuestion(NodeId node, String name, Consumer<Answer> listener) {}
 
     /**
-     * Creates the requests of a node.
+     * Creates the request service of a node.
      *
      * @param status supplies the current status of the cluster
      * @param send sends a message to one node without blocking
@@ -88,7 +88,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
     public List<String> online() {
         return status.get().nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE
-                        && node.protocol().isPresent()) // until then its protocol version is unknown
+                        && node.protocol().isPresent()) // Skip nodes whose protocol version is not known yet.
                 .map(NodeStatus::name)
                 .toList();
     }
@@ -112,7 +112,8 @@ public final class NodeRequests implements Requests, AutoCloseable {
         var inTurn = new SequentialListener(listener);
         for (String name : nodes) {
             Optional<NodeStatus> node = seen.nodes().stream()
-                    .filter(each -> each.name().equals(name) && each.software().isPresent()) // this node has heard it
+                    // Skip nodes that this node has not heard from yet.
+                    .filter(each -> each.name().equals(name) && each.software().isPresent())
                     .findFirst();
             if (node.isEmpty() || node.get().protocol().isEmpty()) {
                 inTurn.accept(new Answer.Missing(name));
@@ -161,7 +162,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
         }
     }
 
-    /** Handles a received question or reply. Does not block. */
+    /** Handles a received request or reply. Does not block. */
     public void received(NodeId from, Message message) {
         if (message instanceof Message.Request question) {
             try {
@@ -231,7 +232,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
                 .orElseGet(node::brief);
     }
 
-    /** Reports all pending questions as unanswered. */
+    /** Shuts down, and reports all pending requests as unanswered. */
     @Override
     public void close() {
         executor.shutdownNow();

@@ -66,7 +66,7 @@ public record ChannelOptions(
      *
      * @param host a host name or address that other nodes can resolve
      * @param port the forwarded port; 0 if it is the port that this node listens on
-     * @param former the address that the host name had at an earlier start, used while the name cannot be resolved
+     * @param former the address that the host name had at an earlier startup, used while the name cannot be resolved
      */
     public record Advertised(String host, int port, Optional<String> former) {
         /** Checks the port. */

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.util.ThreadFactory;
 
-/** Creates the threads of a channel as threads of the node, with names that identify it. */
+/** Creates the threads of a channel through the node's thread factory, with names that identify the node. */
 public final class ChannelThreads implements ThreadFactory {
 
     private static final Duration IDLE = Duration.ofSeconds(5);

@@ -6,9 +6,11 @@ import java.util.Objects;
 /**
  * Timeouts and intervals for joining, merging and connecting. They do not affect failure detection.
  *
- * @param join how long a starting node waits for its admission before it asks again, and a tenth of how long it waits for any response
+ * @param join how long a starting node waits for its admission before it asks again. The node waits ten times as long
+ *     for a first discovery response
  * @param mergeMin the minimum interval between two searches for other partitions of the cluster
- * @param mergeMax the usual interval between two searches; a partitioned cluster merges within about three of them
+ * @param mergeMax the usual interval between two searches; a partitioned cluster merges within about three such
+ *     intervals
  * @param merge the timeout of a merge
  * @param connect the timeout for connecting to one address
  * @param handshake the timeout for each step of a handshake
@@ -23,7 +25,7 @@ public record ChannelTiming(
         Duration handshake,
         Duration resuspect) {
 
-    /** For nodes in one data centre. */
+    /** For nodes in one data center. */
     public static final ChannelTiming DEFAULT = ofMillis(400, 400, 1_000, 2_000, 300, 1_500, 1_000);
 
     /** For nodes on one switch with low and stable latency. */
@@ -61,22 +63,22 @@ public record ChannelTiming(
         };
     }
 
-    /** Returns the interval at which former members are called. */
+    /** Returns the interval at which former members are contacted. */
     public Duration callInterval() {
         return mergeMax.dividedBy(5);
     }
 
     /**
-     * Returns the time within which a cluster has connected to a former member that listens again: an attempt that began just before may have to
-     * time out first.
+     * Returns the maximum time until a cluster connects to a former member that is listening again. It includes one
+     * connect timeout, because an attempt that began just before may have to time out first.
      */
     public Duration firstConnection() {
         return connect.plus(callInterval());
     }
 
     /**
-     * Returns the time within which a running node that knows this node's address has identified itself. Each node searches for missing nodes,
-     * at the latest one and a half times {@code mergeMax} after its last search.
+     * Returns the maximum time until a running node that knows this node's address identifies itself. Each node
+     * searches for missing nodes at intervals of at most 1.5 times {@code mergeMax}.
      */
     public Duration firstMessage() {
         return mergeMax.multipliedBy(2);

@@ -7,11 +7,13 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.Util;
 
 /**
- * A stack whose addresses AWA sets itself. JGroups would search for a default address once for each protocol and component, and log a warning
- * each time on a machine that has only loopback. Its switch for that is static, and would affect the channels of the application.
+ * A protocol stack that skips the default address lookup of JGroups, because AWA sets the addresses itself. JGroups
+ * would search for a default address once for each protocol and component, and log a warning each time on a machine
+ * that has only a loopback interface. The JGroups switch that disables the search is static, and would also affect the
+ * application's channels.
  */
 public final class ConfiguredStack extends org.jgroups.stack.ProtocolStack {
-    /** Takes the protocols from the transport upwards. */
+    /** Connects and initializes the protocols, which are given in order from the transport upward. */
     public void assemble(List<Protocol> protocols) throws Exception {
         for (Protocol protocol : protocols) {
             addProtocol(protocol);

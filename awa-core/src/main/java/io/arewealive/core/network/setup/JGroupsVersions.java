@@ -28,12 +28,15 @@ public final class JGroupsVersions {
         }
     }
 
-    /** Newer minor versions are accepted, because they may work. */
+    /**
+     * Returns true if this JGroups version is supported. Untested newer minor versions are accepted, because they may
+     * work.
+     */
     private static boolean isSupported(short major, short minor) {
         return major == MAJOR && minor >= OLDEST_MINOR;
     }
 
-    /** Throws if nodes with this version and the local one are incompatible. */
+    /** Throws an exception if a peer's JGroups version is incompatible with the local version. */
     public static void requireCompatible(short version) throws IOException {
         if (!isCompatible(version)) {
             throw new OtherVersionException(version);
@@ -61,7 +64,7 @@ public final class JGroupsVersions {
                         () -> new IllegalStateException("JGroups " + Version.printVersion() + " is not supported"));
     }
 
-    /** Returns whether nodes with this version and the local one are compatible. */
+    /** Returns true if a peer's JGroups version is compatible with the local version. */
     public static boolean isCompatible(short version) {
         return Version.isBinaryCompatible(version) || (isBetweenTested(version) && isBetweenTested(Version.version));
     }

@@ -1,4 +1,4 @@
-/** The options of a channel, and what adapts JGroups to them. */
+/** The options of a channel, and the classes that adapt JGroups to these options. */
 @NullMarked
 package io.arewealive.core.network.setup;
 

@@ -5,14 +5,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A notice that a process has ended, sent to the port of a node by a client without keys, before TLS and before any frame.
+ * A notice that a process has exited. A client without keys sends it to a node's port, before any TLS handshake or
+ * frame.
  *
- * <p>It consists of one line with {@code AWA-ENDED} and a secret of 64 hexadecimal digits, the exit proof. Only the process and its monitor
- * knew the secret, so it proves the end of exactly that process. Repeating the notice has no further effect.
+ * <p>The notice is one line with {@code AWA-ENDED} and a secret of 64 hexadecimal digits, called the exit proof. Only
+ * the process and its guard process knew the secret, so it proves that exactly this process has exited. Repeating the
+ * notice has no further effect.
  */
 final class ExitNotice {
 
-    /** The first bytes, "AWA-", in place of a node's handshake or of TLS. */
+    /** The first bytes of a notice, "AWA-", which are sent instead of a node handshake or a TLS handshake. */
     static final int MAGIC = 0x4157412d;
 
     private static final String PREFIX = "ENDED ";

@@ -23,7 +23,10 @@ public final class HandshakeErrors {
     /** The TLS alert with which a node without keys responds; see {@link InboundHandshake}. */
     private static final String NO_KEYS_ALERT = "handshake_failure";
 
-    /** How the JDK reports the alerts that end a handshake. The last is an alert that was sent before its sender had the session key. */
+    /**
+     * Parts of the JDK's error messages for the TLS alerts that abort a handshake. The last one indicates an alert that
+     * was sent before its sender had the session key.
+     */
     private static final List<String> CLOSING_ALERTS =
             List.of("close_notify", "user_canceled", "Insufficient buffer remaining for AEAD");
 
@@ -33,7 +36,7 @@ public final class HandshakeErrors {
         this.listener = errorListener;
     }
 
-    /** Reports the failed handshake with this address, if there is a reason to show. */
+    /** Reports a failed handshake with this address, if the failure has a cause that an operator can fix. */
     void failed(String address, Exception failure) {
         reason(failure).ifPresent(reason -> listener.accept(address, reason));
     }
@@ -48,7 +51,10 @@ public final class HandshakeErrors {
         return failure instanceof NoKeysException;
     }
 
-    /** Returns the reason as a message; empty for a connection that just ended or timed out, as port scans and busy nodes cause it. */
+    /**
+     * Returns a message with the cause of a handshake failure. Returns empty for a connection that was simply closed or
+     * timed out, which port scans and busy nodes cause routinely.
+     */
     public static Optional<String> reason(Exception failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof CertificateException) {
@@ -70,7 +76,7 @@ public final class HandshakeErrors {
                 : Optional.empty();
     }
 
-    /** Returns whether a peer has given up or is late, which says nothing about its keys. */
+    /** Returns true if the peer closed the connection or timed out, which says nothing about its keys. */
     private static boolean isAbandoned(Throwable failure) {
         return failure instanceof EOFException
                 || failure instanceof SocketException

@@ -57,7 +57,7 @@ final class InboundHandshake {
      * @param executor runs the handshakes; connections are rejected when it is saturated
      * @param maxPerAddress the maximum number of simultaneous handshakes per remote address
      * @param nonMemberLimits limits the CPU time for peers that are not members
-     * @param timeoutScheduler schedules a task that ends a handshake that takes too long, unless the task is cancelled
+     * @param timeoutScheduler schedules the task that aborts a handshake after its timeout, unless the task is canceled
      * @param timeoutMillis the timeout for each read
      * @param keys the keys that a peer must have; empty if the cluster has none
      * @param exitNoticeListener receives the exit proof of each {@link ExitNotice}, whether valid or not
@@ -137,7 +137,10 @@ final class InboundHandshake {
         }
     }
 
-    /** Accepts exit notices and join tokens; any other connection must present a key of the cluster. Returns whether it has done so. */
+    /**
+     * Handles a connection in a cluster with keys. Exit notices and join token requests need no key; any other
+     * connection must present a key of the cluster. Returns true if the peer presented such a key.
+     */
     private boolean receive(Socket caller, ClusterKeys keys) throws Exception {
         caller.setSoTimeout(rules.timeoutMillis().getAsInt());
         byte[] first = caller.getInputStream().readNBytes(Integer.BYTES);

@@ -6,9 +6,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jgroups.Address;
 
-/** Reads and validates incoming packets, and limits the memory and the CPU time that non-members get for theirs. Thread-safe. */
+/**
+ * Reads and validates incoming packets, and limits the memory and CPU time spent on packets from non-members.
+ * Thread-safe.
+ */
 final class InboundPackets {
-    /** Packets of non-members up to this size are read without waiting; the number of such peers is limited. */
+    /**
+     * Packets from non-members up to this size are read without waiting for memory, because the number of non-member
+     * connections is limited.
+     */
     private static final int SMALL_PACKET = 64 << 10;
 
     /** The total size of larger packets that may be read from non-members at the same time. */
@@ -28,7 +34,7 @@ final class InboundPackets {
     interface Receiver {
         boolean isMember(Address peer);
 
-        /** Called for each valid packet of a non-member, before it is delayed. */
+        /** Called for each valid packet from a non-member, before the CPU limit delays the packet. */
         void nonMemberHeard();
 
         void deliver(PacketReader packet, NodeConnection from);
@@ -45,7 +51,10 @@ final class InboundPackets {
         this.refusals = refusals;
     }
 
-    /** Reads one packet. A large one of a non-member waits for memory first, because a packet that never ends would hold its memory forever. */
+    /**
+     * Reads one packet. A large packet from a non-member must first reserve memory from a shared budget, because a
+     * packet that is never completed would hold its memory forever.
+     */
     void receive(NodeConnection from, DataInput in, int length) throws Exception {
         if (length <= SMALL_PACKET || length > PacketReader.MAX_PACKET || receiver.isMember(from.peer())) {
             read(from, in, length);

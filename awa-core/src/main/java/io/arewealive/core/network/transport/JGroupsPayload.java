@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class JGroupsPayload {
 
-    /** The maximum payload of a protocol message: the view of some thousand members with their sequence numbers. */
+    /**
+     * The maximum payload of a JGroups protocol message. It is enough for a view of several thousand members with their
+     * sequence numbers.
+     */
     private static final int MAX_BYTES = 512 << 10;
 
     /** The maximum number of members in a message. */
@@ -206,7 +209,7 @@ final class JGroupsPayload {
         }
     }
 
-    /** Gives access to the fields of the header. */
+    /** A merge header that can validate its own fields, which only a subclass can access. */
     private static final class CheckedMergeHeader extends MERGE3.MergeHeader {
 
         void check() throws IOException {

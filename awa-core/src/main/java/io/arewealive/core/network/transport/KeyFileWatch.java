@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Checks the key file periodically, and replaces or closes connections whose certificates it no longer contains. Not thread-safe. */
+/**
+ * Checks the key file periodically, and replaces or closes the connections whose certificates are no longer in that
+ * file. Not thread-safe.
+ */
 final class KeyFileWatch {
 
     static final int INTERVAL_SECONDS = 1;
@@ -47,8 +50,8 @@ final class KeyFileWatch {
     }
 
     /**
-     * Returns whether to replace the connection now. If both nodes connected at the same time, both connections would end, so one of the
-     * nodes waits for the next check.
+     * Returns true if the connection should be replaced now. If both nodes reconnected at the same time, both
+     * connections would be closed, so one of the two nodes waits for the next check.
      */
     private boolean isDue(NodeConnection connection) {
         return !server.isRenewedByPeer(connection) || !deferred.add(connection);

@@ -9,10 +9,11 @@ import java.util.Set;
 import org.jgroups.Address;
 
 /**
- * Tracks which connections belong to members of the view, and closes those of lost nodes.
+ * Tracks which connections belong to members of the view, and closes the connections to lost nodes.
  *
- * <p>The connection to a node that has left the view is closed only if this node considers it lost, too: the view may come from a node that receives
- * less, and other nodes take a closed connection as a hint that the process has ended. Thread-safe.
+ * <p>The connection to a node that has left the view is closed only if this node also considers the node lost. The view
+ * may come from a coordinator with worse connectivity, and a peer takes a closed connection as a hint that the process
+ * has exited. Thread-safe.
  */
 final class MemberConnections {
     private final Connections connections;
@@ -22,13 +23,13 @@ final class MemberConnections {
 
     /** The connections of a transport. A peer is the physical address at which another process listens. */
     interface Connections {
-        /** Returns the peers of the members of the view, as far as they are known. */
+        /** Returns the known physical addresses of the view members. */
         List<Address> memberPeers();
 
-        /** Returns the logical addresses of all processes that are known to have listened at a peer. */
+        /** Returns the logical addresses of all processes that are known to have listened at this physical address. */
         Set<Address> addressesAt(Address peer);
 
-        /** Returns the peers at which processes of these nodes are known to have listened. */
+        /** Returns the physical addresses at which processes of these nodes are known to have listened. */
         List<Address> peersOf(Set<NodeId> nodes);
 
         boolean isConnectedTo(Address peer);
@@ -45,7 +46,10 @@ final class MemberConnections {
         return current.contains(peer);
     }
 
-    /** Call after a change of the view, or of the peer of a member. */
+    /**
+     * Updates which connections belong to members, and closes the connections to former members that are lost. Must be
+     * called after the view or a member's physical address has changed.
+     */
     void update() {
         synchronized (this) {
             former.addAll(current);
@@ -56,7 +60,9 @@ final class MemberConnections {
         takeLost().forEach(connections::disconnect);
     }
 
-    /** Replaces the nodes that this node considers lost, and returns those that are new among them. Closes nothing. */
+    /**
+     * Replaces the set of nodes that this node considers lost, and returns the newly lost nodes. Closes no connections.
+     */
     Set<NodeId> setLost(Set<NodeId> nodes) {
         Set<NodeId> added = new HashSet<>(nodes);
         added.removeAll(lost);
@@ -65,8 +71,9 @@ final class MemberConnections {
     }
 
     /**
-     * Closes the connections to lost nodes, which would otherwise stall until the next retransmission of TCP, long after the network has healed.
-     * That includes members of the view: they stay in it as long as its coordinator reaches them.
+     * Closes the connections to lost nodes. They would otherwise stall until the next TCP retransmission, long after
+     * the network has recovered. This includes lost nodes that are still view members, because a node stays in the view
+     * as long as the coordinator can reach it.
      */
     void closeLost(Set<NodeId> newlyLost) {
         Set<Address> gone = new HashSet<>(takeLost());

@@ -33,19 +33,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection between two nodes, or from a client that only sends a status request or an exit notice.
  *
- * <p>As in the TCP transport of JGroups, the connecting side first identifies itself; after that, each packet is preceded by its length.
- * The connection is closed without a closing message, because a hung peer would not read it and {@link #close} would have to wait. Sending
- * and closing are thread-safe.
+ * <p>As in the TCP transport of JGroups, the connecting side first identifies itself; after that, each packet is
+ * preceded by its length. {@link #close} sends no closing message, because a hung peer would not read it and the call
+ * would block. Sending and closing are thread-safe.
  */
 final class NodeConnection {
 
     /** The first bytes of a node's handshake: "bela". */
     private static final int HANDSHAKE_MAGIC = 0x62656c61;
 
-    /** Sent in place of a length when the other side closes the connection. */
+    /** Sent instead of a packet length to tell the peer that the sender is closing the connection. */
     private static final int CONNECTION_END = -5;
 
-    /** Sent in place of a length before an idle connection is closed, so that its end is not taken for that of the process. */
+    /**
+     * Sent instead of a packet length before an idle connection is closed, so that the peer does not mistake the close
+     * for a process exit.
+     */
     private static final int CONNECTION_RELEASE = -6;
 
     /** The first bytes of a TLS handshake. */
@@ -68,18 +71,23 @@ final class NodeConnection {
         /** Reads a packet of this length. Any exception closes the connection. */
         void receive(NodeConnection from, DataInput in, int length) throws Exception;
 
-        /** Called when the connection has ended and nothing more is read from it. */
+        /** Called when the connection has closed and no more packets will be read from it. */
         void ended(NodeConnection connection);
     }
 
-    /** @param dialled the address that this node connected to; null for an inbound connection, whose peer identifies itself */
+    /**
+     * Wraps a connected socket.
+     *
+     * @param dialled the address that this node connected to; null for an inbound connection, whose peer identifies
+     *     itself
+     */
     private NodeConnection(Socket socket, @Nullable IpAddress dialled) throws IOException {
         this.socket = socket;
         this.isDialled = dialled != null;
         socket.setKeepAlive(true);
         socket.setTcpNoDelay(true);
         if (socket instanceof SSLSocket) {
-            socket.setSoLinger(true, 0); // otherwise close would wait for a hung peer
+            socket.setSoLinger(true, 0); // Close without lingering, because close would otherwise wait for a hung peer.
         }
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER));
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER));
@@ -100,7 +108,7 @@ final class NodeConnection {
             Optional<ClusterKeys> keys) {}
 
     /**
-     * Connects to a node and identifies this one.
+     * Connects to a node and sends this node's handshake.
      *
      * @param socket a new socket; the caller closes it if this method fails
      */
@@ -144,7 +152,10 @@ final class NodeConnection {
         out.flush();
     }
 
-    /** Returns the address of the peer, or null if the peer is not a node; in that case its first bytes can be read again. */
+    /**
+     * Reads the handshake and returns the peer's address. Returns null if the peer is not a node; in that case, its
+     * first bytes can be read again.
+     */
     private @Nullable IpAddress readHandshake() throws IOException {
         in.mark(Integer.BYTES);
         int greeting = in.readInt();
@@ -161,7 +172,7 @@ final class NodeConnection {
         }
         short version = in.readShort();
         JGroupsVersions.requireCompatible(version);
-        in.readShort(); // the length of the address
+        in.readShort(); // skip the length of the address
         IpAddress address = new IpAddress();
         address.readFrom(in);
         if (address.getIpAddress() == null) {
@@ -185,12 +196,15 @@ final class NodeConnection {
         return isDialled;
     }
 
-    /** Returns the actual remote address, for messages: the address in the handshake can be forged. */
+    /**
+     * Returns the actual remote IP address, for log and error messages. The address in the handshake is not used,
+     * because it can be forged.
+     */
     String host() {
         return socket.getInetAddress().getHostAddress();
     }
 
-    /** Starts a thread that reads packets until the connection ends. */
+    /** Starts a thread that reads packets until the connection closes. */
     void start(ThreadFactory threads, Receiver receiver) {
         threads.newThread(() -> read(receiver), "receive").start();
     }
@@ -206,7 +220,7 @@ final class NodeConnection {
                 receiver.receive(this, in, length);
             }
         } catch (Exception e) {
-            // the connection ended, or its data cannot be parsed; the receiver has reported the cause
+            // the connection was closed, or its data cannot be parsed; the receiver has reported the cause
         } finally {
             receiver.ended(this);
         }
@@ -250,7 +264,7 @@ final class NodeConnection {
         try {
             out.writeInt(marker);
             out.flush();
-            socket.setSoLinger(false, 0); // so that this is still delivered
+            socket.setSoLinger(false, 0); // Restore the normal close, so that the marker is still delivered.
         } catch (IOException e) {
             close();
         } finally {
@@ -275,8 +289,9 @@ final class NodeConnection {
         UUID clusterId = StatusRequest.readRequest(in);
         var status = answers.statusFor(host(), clusterId);
         if (status.isPresent()) {
+            // Restore the normal close, so that the response is still delivered after this side closes the socket.
             socket.setSoLinger(
-                    false, 0); // so that the response is still delivered after this side has closed the socket
+                    false, 0);
             out.write(StatusRequest.encodeResponse(status.get()));
             out.flush();
         }

@@ -58,7 +58,7 @@ final class NodeServer {
     private final NonMemberConnections<NodeConnection> nonMembers;
     private final Map<Address, ReentrantLock> dialLocks = new ConcurrentHashMap<>();
 
-    /** Guarded by this object, as are the spare connections. */
+    /** The active connection to each peer. Guarded by this object's lock, as are the spare connections. */
     private final Map<Address, NodeConnection> activeConnections = new HashMap<>();
 
     private final SpareConnections<NodeConnection> spares = new SpareConnections<>();
@@ -89,7 +89,7 @@ final class NodeServer {
         /** Called instead of {@link #connectionEnded} when a connection was closed because it was idle. */
         default void connectionReleased(Address peer) {}
 
-        /** Called when a connection to this peer has ended. */
+        /** Called when a connection to this peer has closed. */
         void connectionEnded(Address peer);
 
         /** Returns whether a member of the view is at this address, so that its connection is needed. */
@@ -172,8 +172,9 @@ final class NodeServer {
     }
 
     /**
-     * Closes everything when the peers have read the last packets, or after about this time. A peer that writes to a closed connection discards what it
-     * has not read yet, and would take a graceful leave for a crash.
+     * Closes the server and all connections once the peers have read the last packets, or after about this time.
+     * Closing earlier is risky: a peer that writes to a closed connection discards its unread data, and would mistake a
+     * graceful leave for a crash.
      */
     void closeWhenRead(long millis) {
         closed = true;
@@ -198,7 +199,7 @@ final class NodeServer {
         all.forEach(NodeConnection::close);
     }
 
-    /** Sends packets; opens a connection if there is none, and returns whether there was none. */
+    /** Sends packets, and opens a connection first if there is none. Returns true if a new connection was needed. */
     boolean send(Address destination, List<ByteBuffer> packets) throws IOException {
         Optional<NodeConnection> existing = established(destination);
         NodeConnection connection = existing.isPresent() ? existing.get() : connect(destination);
@@ -232,12 +233,16 @@ final class NodeServer {
         return established(peer).isPresent();
     }
 
-    /** Opens a connection. Returns the one to use, which may be a different one. */
+    /**
+     * Opens a connection and returns the active connection, which may be a different one if the peer has connected at
+     * the same time.
+     */
     private NodeConnection dial(Address destination) throws IOException {
         Optional<ClusterKeys> keys = dialOptions.keys();
         Socket socket = keys.isPresent() ? keys.get().client() : new Socket();
+        // Limit the total time, because a hung peer accepts the connection and then sends nothing.
         Future<?> end = rules.timeoutScheduler()
-                .apply(() -> Util.close(socket)); // a hung peer accepts the connection and then sends nothing
+                .apply(() -> Util.close(socket));
         try {
             return activate(NodeConnection.dial(socket, (IpAddress) destination, self, dialOptions));
         } catch (IOException e) {
@@ -250,8 +255,8 @@ final class NodeServer {
     }
 
     /**
-     * Handles an accepted connection; if the cluster has keys, its certificates have been checked. Keeps connections of nodes; handles one
-     * request of other clients and closes their connection.
+     * Handles an accepted connection, whose certificates have been checked if the cluster has keys. A node's connection
+     * stays open. Any other client gets one request handled, and is then disconnected.
      */
     private void receive(Socket checked) throws IOException {
         NodeConnection caller =
@@ -373,8 +378,9 @@ final class NodeServer {
     }
 
     /**
-     * Replaces or closes a connection. The active connection to a member is first replaced by a new one and kept as a spare, to be closed
-     * later. Thus both sides are always connected, and neither mistakes the change for the end of a process.
+     * Replaces or closes a connection. The active connection to a member is first replaced by a new one and kept as a
+     * spare, to be closed later. The two nodes therefore stay connected, and neither mistakes the change for a process
+     * exit.
      */
     void renew(NodeConnection connection) {
         if (isMember(connection) && isActive(connection)) {
@@ -392,7 +398,7 @@ final class NodeServer {
         return connection.equals(activeConnections.get(connection.peer()));
     }
 
-    /** Returns whether the peer is the one to replace this connection, if both nodes have a reason to. */
+    /** Returns true if the peer is responsible for replacing this connection when both nodes want to replace it. */
     boolean isRenewedByPeer(NodeConnection connection) {
         return isMember(connection) && self.compareTo(connection.peer()) > 0;
     }

@@ -31,7 +31,10 @@ final class NonMemberConnections<C> {
         this.isNonMember = isStranger;
     }
 
-    /** Adds a connection and returns the one to close in exchange, if the limit is exceeded. Thread-safe. */
+    /**
+     * Adds a connection. If that exceeds the limit, returns the oldest connection, which the caller must close.
+     * Thread-safe.
+     */
     synchronized Optional<C> add(C connection) {
         inOrder.removeIf(isNonMember.negate());
         inOrder.add(connection);

@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Limits the CPU time spent on peers that are not cluster members: in total a fifth of one core, and for a single peer a quarter of that.
+ * Limits the CPU time spent on peers that are not cluster members: a fifth of one core in total, and a quarter of that
+ * for a single peer.
  *
- * <p>Costs are estimates in microseconds of CPU time. A peer that has used up its share, accumulated over one second, is delayed, which
- * also slows down its side of the connection. Members are not limited. Thread-safe.
+ * <p>Costs are estimates in microseconds of CPU time. A peer can accumulate up to one second's worth of its share. A
+ * peer that has used up its share is delayed, which also slows down its side of the connection. Members are not
+ * limited. Thread-safe.
  */
 final class NonMemberLimits {
 
@@ -28,7 +30,7 @@ final class NonMemberLimits {
     /**
      * Creates limits with nothing spent yet.
      *
-     * @param afterPeriod runs a task after {@link #PERIOD_MILLIS}; used only while non-members have costs
+     * @param afterPeriod runs a task after {@link #PERIOD_MILLIS}; used only while there are recorded costs
      */
     NonMemberLimits(Consumer<Runnable> afterPeriod) {
         this.afterPeriod = afterPeriod;
@@ -55,7 +57,10 @@ final class NonMemberLimits {
         notifyAll();
     }
 
-    /** Waits until the peer has a share, for at most two seconds, and records the cost. After the timeout, returns without recording it. */
+    /**
+     * Waits up to two seconds until the peer has CPU time available, and records the cost. After the timeout, returns
+     * without recording the cost.
+     */
     synchronized void await(Object peer, int micros) throws InterruptedException {
         for (int i = 0; i < MAX_WAIT_PERIODS && !spend(peer, micros); i++) {
             wait(PERIOD_MILLIS);

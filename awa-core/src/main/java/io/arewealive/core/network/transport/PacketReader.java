@@ -30,10 +30,16 @@ public record PacketReader(Optional<Message> message, boolean multicast, Optiona
 
     private static final int MIN_PACKET = 3;
 
-    /** The TLS alert with which a node with keys responds to one without, read as a length; no packet is that long. */
+    /**
+     * The first three bytes of the TLS alert that a node with keys sends to a node without keys. The receiver reads
+     * them as part of a packet length, but no valid packet is that long.
+     */
     private static final int TLS_ALERT = 0x15_03_03;
 
-    /** The maximum number of sequence numbers in a retransmission request; a window has fewer. */
+    /**
+     * The maximum number of sequence numbers in a retransmission request. The retransmission window is smaller than
+     * this.
+     */
     private static final int MAX_SEQUENCE_NUMBERS = 1_024;
 
     /** The flags for the presence of a destination and of a source address. */
@@ -151,7 +157,7 @@ public record PacketReader(Optional<Message> message, boolean multicast, Optiona
         }
     }
 
-    /** A list of sequence numbers, or null. */
+    /** A message whose payload must be a list of sequence numbers or null, and is checked before it is parsed. */
     private static final class CheckedNumbers extends ObjectMessage {
 
         @Override

@@ -10,23 +10,23 @@ import org.jgroups.util.ThreadPool;
 import org.jgroups.util.TimeScheduler3;
 
 /**
- * The timer of a channel. While the membership is stable, it runs the periodic tasks of JGroups rarely and together: retransmission, discovery
- * and merging then have nothing to do, and their wake-ups would be a sixth of the CPU time of an idle node. Tasks that run once are never
- * delayed. Thread-safe.
+ * The timer of a channel. While the membership is stable, the timer rests: it runs the periodic tasks of JGroups rarely
+ * and all at once. Retransmission, discovery and merging then have nothing to do, and their wake-ups would take a sixth
+ * of an idle node's CPU time. One-time tasks are never delayed. Thread-safe.
  */
 final class RestingTimer extends TimeScheduler3 {
 
     /** How long periodic tasks keep their own intervals after the last call of {@link #wake}. */
     static final Duration AWAKE = Duration.ofSeconds(10);
 
-    /** The interval of periodic tasks at rest. */
+    /** The interval of periodic tasks while the timer rests. */
     static final Duration RESTING_INTERVAL = Duration.ofSeconds(4);
 
     private final LongSupplier nanos;
     private final List<Task> postponed = new ArrayList<>();
     private volatile long wokenNanos;
 
-    /** A periodic task that keeps its interval at rest. */
+    /** A periodic task that keeps its own interval even while the timer rests. */
     interface Steady extends Runnable {}
 
     /** Creates a timer that the transport starts and stops. */
@@ -36,7 +36,10 @@ final class RestingTimer extends TimeScheduler3 {
         this.wokenNanos = nanos.getAsLong();
     }
 
-    /** Reports that the membership changes or is incomplete. Postponed tasks run as soon as they are due. */
+    /**
+     * Restores the normal intervals for a while, because the membership is changing or incomplete. Postponed tasks run
+     * as soon as they are due.
+     */
     void wake() {
         wokenNanos = nanos.getAsLong();
         release();

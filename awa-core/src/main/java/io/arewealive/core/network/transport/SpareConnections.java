@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.jgroups.Address;
 
 /**
- * Older connections of a peer that are still open.
+ * Holds the older connections to each peer that are still open.
  *
- * <p>A peer has several connections if it has connected to more than one address of this node, has lost the network path of its previous
- * connections, or now uses other certificates. Spare connections are still read, and one of them takes over when the active connection
- * ends. Thread-safe.
+ * <p>A peer has several connections if it has connected to more than one address of this node, has lost the network
+ * path of its previous connections, or has switched to other certificates. Spare connections are still read, and one of
+ * them takes over when the active connection closes. Thread-safe.
  *
  * @param <C> the type of a connection
  */
@@ -25,14 +25,14 @@ final class SpareConnections<C> {
 
     private final Map<Address, Deque<C>> byPeer = new HashMap<>();
 
-    /** Adds a connection. Returns the one to close in exchange, if there are too many. */
+    /** Adds a connection. If the peer then has too many spares, returns the oldest one, which the caller must close. */
     synchronized Optional<C> add(Address peer, C connection) {
         Deque<C> spares = byPeer.computeIfAbsent(peer, unused -> new ArrayDeque<>());
         spares.addLast(connection);
         return spares.size() > MAX_PER_PEER ? Optional.of(spares.removeFirst()) : Optional.empty();
     }
 
-    /** Removes a connection that has ended. Returns whether it was a spare. */
+    /** Removes a closed connection. Returns true if it was a spare. */
     synchronized boolean remove(Address peer, C connection) {
         Deque<C> spares = byPeer.get(peer);
         if (spares == null || !spares.remove(connection)) {

@@ -34,7 +34,7 @@ final class StatusRequest {
     /** Answers status requests. */
     interface StatusProvider {
 
-        /** Returns the encoded status for a client at this address; empty if it gets no answer. */
+        /** Returns the encoded status for a client at this address, or empty if the client must not get an answer. */
         Optional<Bytes> statusFor(String from, UUID clusterId);
     }
 

@@ -53,9 +53,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A TCP transport with one connection between any two nodes.
  *
- * <p>Differences from the TCP transport of JGroups: the sender never blocks, because each destination has a bounded queue for everything
- * that is sent; the end of a connection is reported to the channel and not to the membership; connections of non-members survive a change
- * of the view; incoming data is validated before it is parsed.
+ * <p>It differs from the TCP transport of JGroups in these ways:
+ *
+ * <ul>
+ *   <li>The sender never blocks, because everything that is sent goes through a bounded queue for its destination.
+ *   <li>A closed connection is reported to the channel, not to the membership protocol.
+ *   <li>Connections of non-members survive a view change.
+ *   <li>Incoming data is validated before it is parsed.
+ * </ul>
  */
 public final class TcpTransport extends TP
         implements NodeServer.Uplink, InboundPackets.Receiver, MemberConnections.Connections {
@@ -67,12 +72,16 @@ public final class TcpTransport extends TP
     private static final int MAX_NON_MEMBER_ADDRESSES = 1_024;
 
     /**
-     * How many times longer a handshake may take without a view. After a partition many nodes need new connections at once. A handshake that times
-     * out on a busy host has used its CPU time and is repeated, which can keep the host overloaded for ever.
+     * The factor by which the handshake timeout is extended while the view is suspended, as in a large cluster. After a
+     * partition, many nodes need new connections at once. A handshake that times out on a busy host has already used
+     * its CPU time and is then repeated, which can keep the host overloaded forever.
      */
     private static final int LARGE_CLUSTER_PATIENCE = 10;
 
-    /** Without a view, a connection is closed when it has been idle for between one and two of these intervals. */
+    /**
+     * The interval of the idle check. While the view is suspended, a connection is closed after it has been idle for
+     * one to two intervals.
+     */
     public static final Duration IDLE_INTERVAL = Duration.ofSeconds(12);
 
     private static final short DISCOVERY = ClassConfigurator.getProtocolId(TCPPING.class);
@@ -120,7 +129,7 @@ public final class TcpTransport extends TP
         timer = restingTimer;
     }
 
-    /** Sets the local address and the timeouts for outbound connections. Must be called before the start. */
+    /** Sets the local address and the timeouts for outbound connections. Must be called before the transport starts. */
     public void dialling(@Nullable InetAddress from, int connectMillis, int readMillis) {
         dialOptions = new NodeConnection.DialOptions(
                 from,
@@ -134,14 +143,14 @@ public final class TcpTransport extends TP
         return queues.dropped();
     }
 
-    /** Sets the listener that is called when a packet has needed a new connection. */
+    /** Sets the listener that is called when sending a packet has opened a new connection. */
     public void onConnect(Consumer<PhysicalAddress> listener) {
         connectListener = listener;
     }
 
     /**
-     * Lets discovery, merging and retransmission run at their normal intervals for a while, unless this node is a junior member of a large
-     * view. The senior members suffice to find other nodes.
+     * Lets discovery, merging and retransmission run at their normal intervals for a while, unless the view is
+     * suspended. In a large view, only the oldest members do this, because they suffice to find other nodes.
      */
     public void wakeTimerIfSenior() {
         if (isSenior && !viewMode.isSuspended()) {
@@ -149,7 +158,7 @@ public final class TcpTransport extends TP
         }
     }
 
-    /** Returns the port that this node listens on, or 0 before the start. */
+    /** Returns the port that this node listens on, or 0 if the transport has not started. */
     public int listeningPort() {
         return server.map(NodeServer::port).orElse(0);
     }
@@ -182,7 +191,7 @@ public final class TcpTransport extends TP
         return place != null && isConnectedTo(place);
     }
 
-    /** Returns the physical address of a member, for messages. */
+    /** Returns the physical address of a member as text, for log and error messages. */
     public String describeAddress(Address member) {
         PhysicalAddress place =
                 Objects.equals(member, local_addr) ? getPhysicalAddress() : logical_addr_cache.get(member);
@@ -215,12 +224,12 @@ public final class TcpTransport extends TP
         return false;
     }
 
-    /** Required by JGroups 5.4. */
+    /** Returns a description of this transport. JGroups 5.4 requires this method. */
     public String getInfo() {
         return "listens at " + server.map(NodeServer::localAddress).orElse(null);
     }
 
-    /** Also updates the set of connections that belong to members when the view changes. */
+    /** Passes an event down. On a view change, also updates the set of connections that belong to members. */
     @Override
     public Object down(Event event) {
         Object result = super.down(event);
@@ -241,7 +250,8 @@ public final class TcpTransport extends TP
             evictNonMembers();
         }
         if (members.contains(address) && !isMember(place)) {
-            memberConnections.update(); // the address of a new member often arrives after the view
+            // Update again, because the address of a new member often arrives after the view.
+            memberConnections.update();
         }
         if (isNew && !Objects.equals(address, local_addr)) {
             uplink.addressKnown(address);
@@ -261,7 +271,10 @@ public final class TcpTransport extends TP
         }
     }
 
-    /** Drops messages to a destination whose physical address is unknown, and requests that address. JGroups would also log a warning. */
+    /**
+     * Sends a packet. If the destination's physical address is unknown, drops the packet and requests that address,
+     * without the warning that JGroups would log.
+     */
     @Override
     protected void sendTo(Address destination, byte[] data, int offset, int length) {
         Optional<NodeId> anyStart = routes.isUsed() ? anyStartOf(destination) : Optional.empty();
@@ -346,11 +359,11 @@ public final class TcpTransport extends TP
         }
         routes.connectionEnded(peer);
         if (!viewMode.isSuspended()) {
-            restingTimer.wake(); // this node may have been removed from the view
+            restingTimer.wake(); // Wake the timer, because this node may have been removed from the view.
         }
         Set<Address> there = addressesAt(peer);
         if (!Collections.disjoint(there, members)) {
-            there.retainAll(members); // previous processes used the same address
+            there.retainAll(members); // Report only current members, not previous processes that used the same address.
         }
         there.forEach(uplink::connectionClosed);
     }
@@ -368,7 +381,8 @@ public final class TcpTransport extends TP
     @Override
     public void deliver(PacketReader packet, NodeConnection from) {
         packet.message().filter(message -> isOfThisCluster(message, from)).ifPresent(message -> {
-            // a message to a physical address has arrived at the right node, whatever logical address the sender knows
+            // Accept any message that was sent to a physical address: it has arrived at the right node, whatever
+            // logical address the sender knows.
             boolean forUs = packet.multicast()
                     || message.getDest() instanceof PhysicalAddress
                     || !unicastDestMismatch(message.getDest())
@@ -386,7 +400,10 @@ public final class TcpTransport extends TP
                 && addressee.equals(NodeAddress.of(local_addr).map(NodeAddress::node));
     }
 
-    /** Learns where the sender of a frame listens, so that it can be answered without a common view. Without a view, this applies to all messages. */
+    /**
+     * Records the physical address of a frame's sender, so that the sender can be answered without a common view. While
+     * the view is suspended, this is done for all messages.
+     */
     private void learnAddress(Message message, NodeConnection from) {
         Address sender = message.getSrc();
         boolean isFrame = FramePort.isFrame(message);
