@@ -122,9 +122,9 @@ public final class FailureDecisions {
             return refused;
         }
         maintenances.begin(wanted.node(), context.timeMillis(), wanted.forMillis(), context.author(), wanted.reason());
-        wanted.node()
-                .filter(any -> context.isSupportedByAll(Protocol.INDEPENDENT_MAINTENANCE))
-                .ifPresent(maintenances::makeIndependent);
+        if (wanted.node().isPresent() && context.isSupportedByAll(Protocol.INDEPENDENT_MAINTENANCE)) {
+            maintenances.makeIndependent(wanted.node().get());
+        }
         String until =
                 Instant.ofEpochMilli(context.timeMillis() + wanted.forMillis()).toString();
         String why = wanted.reason().isEmpty() ? "" : ": " + wanted.reason();
