@@ -31,8 +31,8 @@ public record InstanceEntry(
     private static final String KEY_PREFIX = "node/";
 
     /**
-     * The minimum discovery timeout, in lease durations. A node that loses the database stops its work after half of
-     * the timeout, and its leases must expire well within the other half.
+     * The minimum discovery timeout, in lease durations. A node that can reach neither the database nor all other nodes
+     * stops its work after half of the timeout, and its leases must expire well within the other half.
      */
     private static final int MIN_LEASES_PER_TIMEOUT = 3;
 
