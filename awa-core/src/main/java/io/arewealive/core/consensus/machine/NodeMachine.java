@@ -179,7 +179,8 @@ public final class NodeMachine {
         this.publisher = new SnapshotPublisher(context, statusBuilder, leaseChoice);
         this.logNotices = new LogNotices(context, quorum);
         this.writeStalls = new WriteStallDetector(context);
-        // Commands end with their epoch before renewals are submitted again.
+        // The order matters: submissions must fail its pending commands on an epoch change before keepAlives submits
+        // its renewals again.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
         parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
         parts.addAll(List.of(alertTimers, databaseUpdates, publisher, replication.logRequests()));
@@ -207,7 +208,7 @@ public final class NodeMachine {
         return this;
     }
 
-    /** Lets this node choose a long lease. Call before the first step. */
+    /** Allows this node to switch to a longer lease when it is short of CPU time. Call before the first step. */
     public NodeMachine withLeaseChoice(LeaseChoice.Setup setup) {
         leaseChoice.begin(setup);
         return this;
@@ -284,7 +285,10 @@ public final class NodeMachine {
         return context.epoch();
     }
 
-    /** Returns when this node, as the leader, expires a lease that is not renewed again. */
+    /**
+     * Returns the time at which this node, as the Raft leader, expires a lease unless it is renewed; empty on other
+     * nodes.
+     */
     public OptionalLong leaseEndNanos(long lease) {
         return leaseExpiry.endNanos(lease);
     }
@@ -306,7 +310,9 @@ public final class NodeMachine {
             reportedIndex = index;
             context.outbox()
                     .emitFirst(new Effect.CommittedIndex(
-                            index)); // callers that receive a reply may submit their next command
+                            // Emitted before the replies, because a caller that receives a reply may use this index for
+                            // its next command.
+                            index));
         }
     }
 
@@ -330,13 +336,19 @@ public final class NodeMachine {
         return Math.min(deadline, deferrable + slackNanos());
     }
 
-    /** Returns how long deferrable work may wait. At rest, it waits for the step of the next heartbeat. */
+    /**
+     * Returns how long deferrable work may be delayed. On an idle node, such work waits for the step of the next
+     * heartbeat.
+     */
     private long slackNanos() {
         long beat = context.tuning().liveness().beat().toNanos();
         return canDeferInputs() ? Math.min(beat, MAX_SLACK_NANOS) : beat / 4;
     }
 
-    /** Returns whether deferrable inputs need not wake this node: all present nodes are known to be healthy, and Raft waits for none. */
+    /**
+     * Returns true if deferrable inputs need not wake this node: all running peers are known to be healthy, and Raft is
+     * not waiting for a message.
+     */
     public boolean canDeferInputs() {
         return context.member().isCaughtUp() && !raft.awaitsMessages() && presence.areAllHealthy();
     }
@@ -405,7 +417,9 @@ public final class NodeMachine {
         boolean wasRegistered = context.discovery().hasRegistered();
         discovery.ifPresent(each -> each.answered(answered.request(), answered.answer()));
         if (context.discovery().hasRegistered() != wasRegistered) {
-            presence.announceFacts(); // the other nodes then look for the row
+            // Tell the other nodes that this process has registered, so that they check for its row in the discovery
+            // table.
+            presence.announceFacts();
         }
     }
 
@@ -425,7 +439,8 @@ public final class NodeMachine {
         } else if (input instanceof Input.QueryOutcome ask) {
             context.emit(new Effect.CommandDone(ask.token(), submissions.outcomeOf(ask.commandId())));
         } else if (input instanceof Input.QueryStatus ask) {
-            largeCluster.refreshFacts(); // the leader answers this before the ping
+            // Request fresh facts first, so that the leader's answer arrives before its reply to the ping below.
+            largeCluster.refreshFacts();
             statusPolling.askAll(ask.token(), ask.timeoutNanos());
         } else if (input instanceof Input.TieBreakerAnswered witnessed) {
             twoNodeQuorum.answered(witnessed.request(), witnessed.answer());
@@ -482,7 +497,8 @@ public final class NodeMachine {
             } else if (overtaken) {
                 beginEpoch(in.message().epoch());
             } else if (message instanceof Message.Ping ping) {
-                // Without a row, its sender would receive no other message of this epoch.
+                // Answer a ping from an older epoch. If the sender has no row in the node table, this reply is its only
+                // way to learn of this epoch.
                 context.send(in.from(), statusPolling.answer(ping));
             }
         } else if (message instanceof Message.Join join && context.member().inCluster()) {
@@ -494,7 +510,7 @@ public final class NodeMachine {
         }
     }
 
-    /** Handles a message from a member of a cluster while this node has none. */
+    /** Handles a message from a cluster member that arrives while this node has not joined a cluster yet. */
     private void receivedFromMember(Input.Received in, Message message) {
         search.receivedFromMember(in.from(), message).ifPresent(this::joined);
         if (context.member().inCluster() && epochs.isLater(in)) {
@@ -502,7 +518,7 @@ public final class NodeMachine {
         }
     }
 
-    /** Enters the cluster without an admission, because only the database has its log. */
+    /** Enters a cluster whose log exists only in the database. No member is running that could admit this node. */
     private void takeOver(LogHead head) {
         if (!context.member().inCluster()) {
             context.member().admitted();
@@ -601,7 +617,7 @@ public final class NodeMachine {
         replication.logOpened();
     }
 
-    /** Takes over the id of the node table entry that was reserved for this node. */
+    /** Adopts the node id that the node table has reserved for this node's name. */
     private void renamed(NodeId id) {
         context.emit(new Effect.LogLine(
                 Severity.INFO, "uses id=" + id + ", which was reserved for its name, instead of id=" + context.self()));
@@ -629,9 +645,11 @@ public final class NodeMachine {
                 Severity.INFO, "joined cluster=" + context.setup().cluster() + " id=" + clusterId));
         enterCluster(clusterId);
         presence.addContacts(search.members());
-        // The pings of the leader and the neighbours may have overtaken the admission.
+        // Treat all known members as if they had pinged this node, because the pings of the leader and the neighbors
+        // may have arrived before the admission.
         search.members().forEach(largeCluster::pinged);
-        if (!search.members().isEmpty()) { // other new nodes may have no data either
+        // Let Raft pull the log from the known members, because other new nodes may have no data either.
+        if (!search.members().isEmpty()) {
             context.outbox().toRaft(new RaftInput.Reachable(search.members()));
         }
     }
@@ -662,7 +680,8 @@ public final class NodeMachine {
     private void finishStatusRequests() {
         List<Long> finished = statusPolling.finished(presence::stateChanged);
         if (!finished.isEmpty()) {
-            context.changes().hurry(); // the caller may rely on the new clock offsets in the snapshot
+            // Publish a snapshot in this step, because the caller may rely on the new clock offsets in it.
+            context.changes().hurry();
             var status = statusBuilder.build();
             finished.forEach(token -> context.emit(new Effect.StatusDone(token, status)));
         }

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks whether the heaps of the other nodes can hold a key-value store of the size that {@code awa.kv.max-bytes} allows, as far as the nodes
- * have reported their capacity. Every node stores all keys. Called from the node's loop only.
+ * Checks whether the other nodes have enough heap for a key-value store of the size that {@code awa.kv.max-bytes}
+ * allows. Every node stores all keys. Only nodes that have reported their capacity are checked. Called from the node's
+ * loop only.
  */
 public final class CapacityCheck {
 
@@ -26,7 +27,10 @@ public final class CapacityCheck {
         this.context = context;
     }
 
-    /** Returns why a setting cannot have this value; empty if it can. */
+    /**
+     * Returns why a new value of {@code awa.kv.max-bytes} is too large for some node; empty if it fits, or if the
+     * command changes another setting.
+     */
     Optional<String> objection(Command.Assign wanted) {
         long bytes = bytes(wanted.key().equals(ReplicatedSettings.KV_BYTES) ? wanted.value() : "");
         return context.peers().reports().stream()
@@ -43,12 +47,13 @@ public final class CapacityCheck {
                 + " more first (-Xmx" + context.name(StartRemedies.heapNote()) + ")";
     }
 
-    /** Returns the problem of another node whose heap is too small; empty if there is none. */
+    /** Returns a problem if the given node is another node and its heap is too small for the configured store size. */
     public Optional<Problem> problem(NodeStatus node) {
         String configured = context.state().replicatedSettings().values().getOrDefault(ReplicatedSettings.KV_BYTES, "");
         long bytes = configured.isEmpty()
                 ? 0
-                : context.state().replicatedSettings().kvMaxBytes(); // the default value causes no problem on any node
+                // Only an explicit setting is checked, because the default size fits on any node.
+                : context.state().replicatedSettings().kvMaxBytes();
         return context.peers()
                 .factsOf(node.id())
                 .filter(facts -> facts.maxStoreBytes() < bytes && !node.id().equals(context.self()))
@@ -63,7 +68,7 @@ public final class CapacityCheck {
                                 + context.name(Remedies.changeSetting(ReplicatedSettings.KV_BYTES))));
     }
 
-    /** Returns the configured size. The default counts as 0, because it is not checked. */
+    /** Parses the configured store size. Returns 0 for an empty value, because the default size is not checked. */
     private static long bytes(String configured) {
         return configured.isEmpty()
                 ? 0

@@ -10,7 +10,7 @@ public sealed interface CommandClient {
     /** Another node, which handles retries itself. */
     record Remote(NodeId from) implements CommandClient {}
 
-    /** A node that is joining through this one. */
+    /** A node that has asked this node to let it join the cluster. */
     record Joiner(NodeId from) implements CommandClient {}
 
     /** This node itself. It gets no reply: it reads the replicated state and submits the command again if necessary. */

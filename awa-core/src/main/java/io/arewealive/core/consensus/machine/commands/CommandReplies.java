@@ -23,7 +23,9 @@ final class CommandReplies {
         this.durableCopies = durableCopies;
     }
 
-    /** Sends the outcome of a command, with the current number of copies. */
+    /**
+     * Sends the outcome of a command to its client, together with the number of disks that currently hold the entry.
+     */
     void reply(CommandClient client, Outcome ended, long index) {
         Outcome outcome = withCopies(ended, index);
         if (client instanceof CommandClient.Local local) {
@@ -38,7 +40,9 @@ final class CommandReplies {
         }
     }
 
-    /** Sends the outcome of an earlier attempt, if it is recorded; returns whether it was. */
+    /**
+     * Replies with the recorded outcome of an earlier attempt of the command. Returns false if no outcome is recorded.
+     */
     boolean replyIfRecorded(CommandId id, CommandClient client) {
         Optional<RememberedOutcome> recorded = context.state().findOutcome(id);
         recorded.ifPresent(r -> reply(client, r.result().outcome(id, true), r.index()));
@@ -71,7 +75,8 @@ final class CommandReplies {
             return adopted.map(id -> joined(Message.JoinResult.ADOPT, id.toString()))
                     .orElseGet(() -> joined(Message.JoinResult.IN, ""));
         }
-        // The command of a member that lags far behind counts as forgotten, which says nothing about the joining node.
+        // Unless the command was refused, tell the joining node to retry. In particular, the outcome counts as
+        // forgotten if this member lags far behind, which says nothing about the joining node.
         return outcome instanceof Outcome.Refused
                 ? joined(Message.JoinResult.REFUSED, outcome.message())
                 : joined(

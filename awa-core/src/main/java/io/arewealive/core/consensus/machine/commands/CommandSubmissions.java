@@ -38,24 +38,31 @@ import java.util.random.RandomGenerator;
  * Submits commands to the log through the current leader and reports their outcomes to the clients.
  *
  * <ol>
- *   <li>A command is proposed locally if this node is the leader, otherwise sent to the leader; it waits while no leader is known.
- *   <li>It completes when it is applied on this node, so that its author can read it here. If the cluster has a single voter, it also waits until
- *       an observer has it on disk, if one is available.
- *   <li>An attempt is retried whether it certainly did not enter a log or may have done so: the command id prevents it from being applied twice.
- *   <li>On timeout, the outcome is "no quorum" or "no leader" if no attempt through this node can have entered a log, otherwise "unknown".
+ *   <li>A command is proposed locally if this node is the leader, and otherwise sent to the leader. It waits while no
+ *       leader is known.
+ *   <li>A command completes when it is applied on this node, so that the client can read its own write here. If the
+ *       cluster has a single voter, the reply also waits until an observer has the entry on disk, provided that an
+ *       observer is available.
+ *   <li>A failed attempt is retried even if it may have entered a log, because the command id prevents the command from
+ *       being applied twice.
+ *   <li>On timeout, the outcome is "no quorum" or "no leader" if no attempt through this node can have entered a log,
+ *       and otherwise "unknown".
  * </ol>
  *
- * Called from the node's loop only.
+ * <p>Called from the node's loop only.
  */
 public final class CommandSubmissions implements MachinePart {
 
     /** The maximum number of pending commands on this node. */
     static final int MAX_PENDING = 50_000;
 
-    /** The size of pending commands from which new ones are rejected, so the last accepted one may exceed it. */
+    /**
+     * New commands are rejected once the pending commands reach this total size. The last accepted command may exceed
+     * the limit.
+     */
     static final int MAX_PENDING_BYTES = 16 << 20;
 
-    /** The timeout of the commands of this node itself. */
+    /** The timeout for commands that this node submits on its own behalf. */
     public static final long OWN_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long UUID_VERSION_MASK = ~0xF000L;
@@ -114,7 +121,10 @@ public final class CommandSubmissions implements MachinePart {
         return id;
     }
 
-    /** The same for a command that is repeated all the time. Such commands have consecutive ids, because random ones cannot be compressed. */
+    /**
+     * Like {@link #submitAsLeader(String, Command)}, for a command that is submitted periodically. Such commands get
+     * consecutive ids, because random ids cannot be compressed.
+     */
     public CommandId submitRoutineAsLeader(String author, Command command) {
         UUID last = lastRoutineId.orElseGet(this::newCommandId).value();
         lastRoutineId =
@@ -122,7 +132,10 @@ public final class CommandSubmissions implements MachinePart {
         return submitAsLeader(lastRoutineId.get(), author, command);
     }
 
-    /** Creates an id for a command of this node. Only this node repeats such a command, so the id contains no log position. */
+    /**
+     * Creates an id for a command that this node submits on its own behalf. The id contains no log index, because no
+     * other node retries the command.
+     */
     public CommandId newCommandId() {
         return new CommandId(new UUID(random.nextLong() & UUID_VERSION_MASK, random.nextLong()));
     }
@@ -136,7 +149,7 @@ public final class CommandSubmissions implements MachinePart {
         return !pending.isEmpty();
     }
 
-    /** Returns whether a command has been passed to the log, which has not handled it yet. */
+    /** Returns true if a command has been proposed to Raft, and Raft has neither accepted nor rejected it yet. */
     public boolean isProposing() {
         return !byToken.isEmpty();
     }
@@ -152,7 +165,10 @@ public final class CommandSubmissions implements MachinePart {
                 .or(() -> objectionTo(envelope.command()));
     }
 
-    /** Returns why a command could not be read again. Such a command must not enter the log, because no node could apply it. */
+    /**
+     * Returns an error if the encoded command cannot be decoded again. Such a command must not enter the log, because
+     * no node could apply it.
+     */
     private static Optional<String> formatError(Envelope envelope) {
         try {
             Envelope.decode(envelope.encode());
@@ -267,7 +283,7 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** The log has accepted a proposal of this node. */
+    /** Records the log index at which Raft has appended a proposal of this node. */
     public void accepted(RaftEffect.Accepted accepted) {
         PendingCommand p = byToken.remove(accepted.token());
         if (p != null) {
@@ -276,7 +292,9 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** The log has rejected a proposal of this node. Returns whether the token belongs to a command. */
+    /**
+     * Retries or abandons a command whose proposal Raft has rejected. Returns true if the token belongs to a command.
+     */
     public boolean dropped(RaftEffect.Dropped dropped) {
         PendingCommand p = byToken.remove(dropped.token());
         if (p == null) {
@@ -310,7 +328,10 @@ public final class CommandSubmissions implements MachinePart {
         retryAtNanos = Math.min(retryAtNanos, context.nanos() + RETRY_NANOS);
     }
 
-    /** An entry was applied on this node. */
+    /**
+     * Handles a log entry that this node has applied: completes its command, and retries proposals that were
+     * overwritten in the log.
+     */
     public void applied(Applied applied) {
         applied.outcome().ifPresent(outcome -> {
             PendingCommand p = pending.get(outcome.commandId());
@@ -326,10 +347,11 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** Completes a command that was applied on this node, or delays its reply until there is a second copy. */
+    /** Completes a command that was applied on this node, or delays the reply until a second disk holds the entry. */
     private void applyOrAwaitCopy(PendingCommand p, Outcome outcome, long index) {
         if (p.leaderReply.filter(done -> awaitingCopy.get(done.index()) == p).isPresent()) {
-            return; // it was sent again and is in the log twice
+            // Ignore the duplicate entry of a command that was sent twice and is already waiting for its second copy.
+            return;
         }
         if (outcome.isDone() && durableCopies.isAwaited(index) && hasClient(p)) {
             setStage(p, Stage.APPLYING);
@@ -353,7 +375,7 @@ public final class CommandSubmissions implements MachinePart {
                 durableCopies.timedOut(each.getKey());
             }
             if (!late && durableCopies.isAwaited(each.getKey())) {
-                return; // later entries have no more copies than this one
+                return; // Stop here, because later entries cannot have more copies than this entry.
             }
             SubmitResult.Done done = each.getValue().leaderReply.orElseThrow();
             finish(each.getValue(), done.outcome(), done.index());
@@ -368,7 +390,10 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** The state was replaced by a snapshot: commands whose outcome is recorded in it are complete. */
+    /**
+     * Completes the pending commands whose outcome is recorded in the snapshot that has just replaced the replicated
+     * state.
+     */
     public void restored() {
         for (PendingCommand p : List.copyOf(pending.values())) {
             context.state()
@@ -377,7 +402,7 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** A new epoch has begun: the outcome of all commands pending in the previous one is unknown. */
+    /** Completes all pending commands with an unknown outcome, because a new epoch has begun. */
     @Override
     public void resetForEpoch() {
         for (PendingCommand p : List.copyOf(pending.values())) {
@@ -391,7 +416,10 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** This node's role or the leader has changed. */
+    /**
+     * Routes pending commands again after a change of the leader or of this node's role, and abandons commands that
+     * require this node to be the leader.
+     */
     public void leaderChanged() {
         for (PendingCommand p : List.copyOf(pending.values())) {
             if (p.leaderOnly && !context.isLeader()) {

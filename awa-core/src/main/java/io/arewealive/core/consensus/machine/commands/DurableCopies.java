@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class DurableCopies {
 
-    /** How long a reply waits for the second copy at most. */
+    /** The maximum time that a reply waits for the second copy. */
     static final long TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final int REQUIRED_COPIES = 2;
@@ -39,12 +39,18 @@ final class DurableCopies {
         return isOnlyVoter ? 1 : Math.max(REQUIRED_COPIES, membership.usesDatabase() ? 0 : majority);
     }
 
-    /** Returns whether there is no second copy yet, but one can be expected. */
+    /**
+     * Returns true if the reply for an entry should wait: only this leader has the entry on disk, and an observer can
+     * be expected to store it too.
+     */
     boolean isAwaited(long index) {
         return context.isLeader() && count(index) < REQUIRED_COPIES && isCopyExpected();
     }
 
-    /** An entry was not confirmed in time. Replies no longer wait for the observers that lack it until they have it. */
+    /**
+     * Marks the observers that did not confirm an entry in time as slow. Replies do not wait for them again until they
+     * have that entry.
+     */
     void timedOut(long index) {
         for (NodeId node : context.liveness().in(NodeState.ONLINE)) {
             if (context.raft().position(node).orElse(index) < index) {

@@ -24,18 +24,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Linearizable reads, which see every write acknowledged before they began.
+ * Serves linearizable reads, which see every write that was acknowledged before the read began.
  *
- * <p>The leader returns the log index that must be applied for a read, after a quorum has confirmed its leadership; this node then reads its own
- * copy. All reads that arrive in one step share one request. Without a quorum, reads fail at the latest when their timeout expires. Called from
- * the node's loop only.
+ * <p>The leader has a quorum confirm its leadership, and then returns the log index that must be applied for the read.
+ * Once this node has applied that index, it reads its own copy of the state. All reads that arrive in one step share
+ * one request. Without a quorum, a read fails no later than its timeout. Called from the node's loop only.
  */
 public final class LinearReads implements MachinePart {
 
     /** The maximum number of pending reads on this node, and of requests from other nodes. */
     static final int MAX_PENDING = 50_000;
 
-    /** Tokens above this value belong to reads, those below to other requests to Raft. */
+    /** Raft tokens above this value belong to reads. Lower tokens belong to other requests. */
     private static final long FIRST_TOKEN = 1L << 62;
 
     private static final long REPLY_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
@@ -64,7 +64,8 @@ public final class LinearReads implements MachinePart {
     public LinearReads(MachineContext context, Quorum quorum) {
         this.context = context;
         this.quorum = quorum;
-        // Replies to earlier starts may still arrive.
+        // Use a separate token range for each incarnation, because replies to an earlier process of this node may still
+        // arrive.
         this.lastToken = FIRST_TOKEN + (Incarnation.count(context.setup().incarnation()) % (1 << 20) << 40);
     }
 
@@ -88,7 +89,7 @@ public final class LinearReads implements MachinePart {
         return size > 0;
     }
 
-    /** Handles a request from a node that considers this node the leader. */
+    /** Handles a read index request from a node that considers this node the leader. */
     public void asked(NodeId from, long question) {
         if (!context.isLeader() || remoteReads.size() >= MAX_PENDING) {
             context.send(from, new Message.ReadIndexReply(question, OptionalLong.empty()));
@@ -99,7 +100,7 @@ public final class LinearReads implements MachinePart {
         context.outbox().toRaft(new RaftInput.Read(token));
     }
 
-    /** Handles the leader's reply. */
+    /** Handles the leader's reply to a read index request. */
     public void answered(Message.ReadIndexReply answer) {
         RequestedBatch batch = asked.remove(answer.number());
         if (batch == null) {
@@ -112,7 +113,7 @@ public final class LinearReads implements MachinePart {
         }
     }
 
-    /** Raft has confirmed a read. */
+    /** Handles a read index that Raft has confirmed, for this node or for another node. */
     public void confirmed(RaftEffect.ReadReady confirmed) {
         RemoteRead remote = remoteReads.remove(confirmed.token());
         if (remote != null) {
@@ -125,7 +126,10 @@ public final class LinearReads implements MachinePart {
         }
     }
 
-    /** Raft has rejected a read. Returns whether the token belongs to a read. */
+    /**
+     * Handles a read that Raft has rejected: retries it, or tells the requesting node. Returns true if the token
+     * belongs to a read.
+     */
     public boolean dropped(RaftEffect.Dropped dropped) {
         RemoteRead remote = remoteReads.remove(dropped.token());
         if (remote != null) {
@@ -157,7 +161,7 @@ public final class LinearReads implements MachinePart {
         ready.clear();
     }
 
-    /** Requests the log index for waiting reads, and fails those that have timed out. */
+    /** Requests the read index for waiting reads, and fails the reads that have timed out. */
     public void tick() {
         if (size == 0 && asked.isEmpty()) {
             return;

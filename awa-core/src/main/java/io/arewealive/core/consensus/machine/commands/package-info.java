@@ -1,4 +1,4 @@
-/** Takes writes and linearizable reads from their clients to the leader and back. */
+/** Routes writes and linearizable reads from their clients to the leader, and returns the results. */
 @NullMarked
 package io.arewealive.core.consensus.machine.commands;
 

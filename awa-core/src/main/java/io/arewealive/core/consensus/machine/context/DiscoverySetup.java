@@ -9,13 +9,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * The settings of a node that finds the others through a database.
+ * The settings of a node that finds the other nodes through a database.
  *
  * @param recover whether the cluster continues without an operator after it has lost its quorum
- * @param timeout computes from the cluster-wide settings after how long a silent node counts as gone; more than twice the lease
- * @param hasReceivers tells whether this node has an alert receiver at the moment
- * @param isInProcess tells whether the database runs inside this process, once the table has been read
- * @param lineage the lineage in the data directory at startup
+ * @param timeout computes, from the cluster-wide settings, how long a node may be silent before it counts as gone; more
+ *     than twice the lease
+ * @param hasReceivers tells whether this node currently has an alert receiver
+ * @param isInProcess tells whether the database runs inside this process; valid once the table has been read
+ * @param lineage the lineage that was stored in the data directory at startup
  */
 public record DiscoverySetup(
         QuorumSetting quorum,

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What follows from the discovery table. It imposes nothing on a node that uses none. */
+/**
+ * The state that this node derives from the discovery table. For a node without a discovery table, the initial values
+ * restrict nothing.
+ */
 public final class DiscoveryState {
     private List<String> addresses = List.of();
     private DiscoveryView view = new DiscoveryView();
@@ -23,11 +26,11 @@ public final class DiscoveryState {
     private boolean monitorsAllNodes;
     private Duration requiredTimeout = Duration.ZERO;
 
-    /** Empty without a table. */
+    /** The silence timeout stored in this node's row of the discovery table; empty if this node uses no such table. */
     private Optional<Duration> publishedTimeout = Optional.empty();
 
     /**
-     * Begins to use the table.
+     * Starts using the discovery table.
      *
      * @param knowsNoAddress whether this node has neither a cluster nor configured addresses
      */
@@ -38,7 +41,7 @@ public final class DiscoveryState {
         publishedTimeout = Optional.of(Duration.ZERO);
     }
 
-    /** Sets the timeout that the lease of this node needs in its row, whatever the settings are. */
+    /** Sets the minimum timeout that this node's row must state to cover its lease, regardless of the settings. */
     public void requireTimeout(Duration timeout) {
         requiredTimeout = timeout;
     }
@@ -47,7 +50,10 @@ public final class DiscoveryState {
         return requiredTimeout;
     }
 
-    /** Records the timeout that the row of this node states at least, whichever pending write is applied. */
+    /**
+     * Records a lower bound on the timeout in this node's row. The bound must hold whether or not a pending write is
+     * applied.
+     */
     public void timeoutPublished(Duration timeout) {
         publishedTimeout = Optional.of(timeout);
     }
@@ -56,12 +62,18 @@ public final class DiscoveryState {
         return publishedTimeout.orElse(Duration.ZERO);
     }
 
-    /** Returns whether no node takes this one for gone before this timeout. */
+    /**
+     * Returns true if this node's row states at least this timeout, so that no node considers it gone sooner. Always
+     * true without a discovery table.
+     */
     public boolean hasPublished(Duration timeout) {
         return publishedTimeout.orElse(timeout).compareTo(timeout) >= 0;
     }
 
-    /** Records the addresses of the other nodes in the table. Returns whether the channel has to learn them. */
+    /**
+     * Records the addresses of the other nodes in the discovery table. Returns true if they must be passed to the
+     * network channel.
+     */
     public boolean addressesRead(List<String> read) {
         boolean isChanged = awaitsAddresses || !read.equals(addresses);
         awaitsAddresses = false;
@@ -73,7 +85,7 @@ public final class DiscoveryState {
         hasRegistered = true;
     }
 
-    /** Returns true if this process has written its row at least once. */
+    /** Returns true if this process has written its row to the discovery table at least once. */
     public boolean hasRegistered() {
         return hasRegistered;
     }
@@ -91,12 +103,12 @@ public final class DiscoveryState {
         permission = next;
     }
 
-    /** Returns whether the table confirms that a node has stopped. */
+    /** Returns true if the discovery table confirms that a node has stopped. */
     public boolean isGone(NodeId node) {
         return view.isGone(node);
     }
 
-    /** Returns whether a node has no row, as after a clean stop. */
+    /** Returns true if a node has no row in the discovery table, as after a clean stop. */
     public boolean isUnregistered(NodeId node) {
         return view.isCurrent() && view.rowOf(node).isEmpty();
     }
@@ -106,7 +118,10 @@ public final class DiscoveryState {
         return view.hasLog();
     }
 
-    /** Returns whether the latest requests have succeeded. */
+    /**
+     * Returns true if the database is reachable: the latest requests for the discovery table and for the stored log
+     * have succeeded.
+     */
     public boolean isReached() {
         return view.isCurrent() && logFailure.isEmpty();
     }
@@ -120,7 +135,7 @@ public final class DiscoveryState {
         logFailure = failure;
     }
 
-    /** Returns whether the cluster has a leader that this node does not reach. */
+    /** Returns true if the cluster has a leader that this node cannot reach. */
     public boolean worksElsewhere() {
         return worksElsewhere;
     }
@@ -139,17 +154,19 @@ public final class DiscoveryState {
         isReportedByCluster = reportedByCluster;
     }
 
-    /** Returns whether this node has reported that it cannot reach the active instances. */
+    /** Returns true if this node has reported that it cannot reach the active instances. */
     public boolean hasReportedExclusion() {
         return hasReportedExclusion;
     }
 
-    /** Returns whether active instances that this node cannot reach raise an alert about it. */
+    /**
+     * Returns true if this node cannot reach the active instances, and those instances will raise the alert about it.
+     */
     public boolean isReportedByCluster() {
         return isReportedByCluster && view.isCurrent();
     }
 
-    /** Requests that the table be read without the usual pause. */
+    /** Requests an early read of the discovery table, before the usual interval has passed. */
     public void readSoon() {
         wantsReading = true;
     }
@@ -170,12 +187,16 @@ public final class DiscoveryState {
         return addresses;
     }
 
-    /** Returns whether the channel waits for the addresses. Without them it would create a view of its own, and merging views is slow. A silent node waits, too. */
+    /**
+     * Returns true if the network channel must wait for the addresses of the peers. Without them it would create a
+     * JGroups view of its own, and merging views is slow. The channel also waits while this node {@linkplain #isSilent
+     * is silent}.
+     */
     public boolean awaitsAddresses() {
         return awaitsAddresses || isSilent;
     }
 
-    /** Returns whether this node has to monitor all others, because self-fencing needs their replies. */
+    /** Returns true if this node has to monitor all other nodes, because self-fencing needs their replies. */
     public boolean monitorsAllNodes() {
         return monitorsAllNodes;
     }

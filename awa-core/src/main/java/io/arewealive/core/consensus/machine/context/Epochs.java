@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Separates the logs of different epochs.
+ * Keeps the logs of different epochs apart. A new epoch begins when the cluster is recovered or formed again.
  *
- * <p>A message of another epoch only proves that its sender is alive. When this node hears of a later epoch, it immediately stops taking part in
- * its own one, sets its log aside and starts over with an empty log, like a new node. Called from the node's loop only.
+ * <p>A message from another epoch only proves that its sender is alive. When this node learns of a later epoch, it
+ * immediately stops taking part in its own epoch, sets its log aside and starts over with an empty log, like a new
+ * node. Called from the node's loop only.
  */
 public final class Epochs {
 
@@ -31,7 +32,10 @@ public final class Epochs {
         this.context = context;
     }
 
-    /** Returns whether a message belongs to this node's epoch, and reports a conflicting epoch of the same number. */
+    /**
+     * Returns true if a message belongs to this node's epoch. Reports a conflict if it belongs to a different epoch
+     * with the same number.
+     */
     public boolean isCurrent(Input.Received in) {
         Epoch theirs = in.message().epoch();
         if (theirs.isRivalOf(context.epoch()) && conflictingNodes.put(in.from(), context.nanos()) == null) {

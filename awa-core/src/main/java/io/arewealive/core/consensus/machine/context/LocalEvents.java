@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The events that this node observed itself. Numbers begin at {@code starts * 1,000,000 + 1}, so that they increase from start to start without
- * reading previous events.
+ * The events that this node has observed itself. Event numbers begin at {@code 1,000,000 * n + 1} for the n-th startup,
+ * so that they keep increasing across restarts without reading earlier events.
  */
 public final class LocalEvents {
 

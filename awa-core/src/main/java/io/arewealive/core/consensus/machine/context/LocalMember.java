@@ -6,7 +6,10 @@ import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.node.NodeId;
 import java.util.Optional;
 
-/** The condition of this node as a member: it joins, catches up, and leaves or is excluded. Its disk and its tie-breaker may fail meanwhile. */
+/**
+ * The membership state of this node: whether it has joined, has caught up, is leaving or was excluded. Also holds the
+ * state of its disk and its tie-breaker.
+ */
 public final class LocalMember {
     private boolean inCluster;
     private boolean isCaughtUp;
@@ -18,7 +21,7 @@ public final class LocalMember {
     private TieBreakerPlace tieBreaker = TieBreakerPlace.NONE;
     private Optional<LeaderContact> leaderContact = Optional.empty();
 
-    /** The last leader whose log this node has followed, and when that leader was last heard, by the wall clock. */
+    /** The last leader that this node has followed, and the wall-clock time at which this node last heard from it. */
     public record LeaderContact(NodeId leader, long wallMillis) {}
 
     void refused(String reason) {
@@ -82,7 +85,7 @@ public final class LocalMember {
         return inCluster;
     }
 
-    /** Returns whether this node has been up to date at any time since its start, in this epoch. */
+    /** Returns true if this node has caught up with the log of the current epoch at least once since startup. */
     public boolean isCaughtUp() {
         return isCaughtUp;
     }

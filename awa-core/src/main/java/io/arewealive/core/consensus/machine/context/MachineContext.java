@@ -143,7 +143,7 @@ public final class MachineContext {
         outbox.emit(effect);
     }
 
-    /** Sends a message, unless its receiver would not understand it. */
+    /** Sends a message, unless this node is excluded or the receiver's protocol version is too old for the message. */
     public void send(NodeId to, Message message) {
         if (!member.isExcluded() && (message.protocol() == Protocol.FIRST || message.protocol() <= versions.of(to))) {
             outbox.send(to, message);
@@ -178,7 +178,7 @@ public final class MachineContext {
         state = restored;
     }
 
-    /** Raft begins again with another log. */
+    /** Records the initial view of a new Raft instance, which starts with a different log. */
     public void raftReplaced(RaftView first) {
         raft = first;
     }
@@ -198,11 +198,11 @@ public final class MachineContext {
         liveness.setTiming(tuning.liveness());
     }
 
-    /** Takes over the id that was reserved for the name of this node. */
+    /** Adopts the node id that was reserved for this node's name. */
     public void rename(NodeId id) {
         assert !member.inCluster() : "a member changes its id";
         setup = setup.renamed(id);
-        viewChanged(topology.view()); // the other nodes depend on the id of this one
+        viewChanged(topology.view()); // Recompute the list of other nodes, which depends on this node's id.
     }
 
     public void viewChanged(Set<NodeId> members) {
@@ -225,12 +225,15 @@ public final class MachineContext {
         }
     }
 
-    /** Returns how this node names remedies now. */
+    /**
+     * Returns the wording for remedies in messages, which depends on the remedy style and on whether this node
+     * currently has a quorum.
+     */
     public Wording wording() {
         return new Wording(setup.remedyStyle(), raft().quorum());
     }
 
-    /** Returns the text of a remedy for the users of this node. */
+    /** Returns the text of a remedy, worded for the users of this node. */
     public String name(Remedy remedy) {
         return wording().name(remedy);
     }
@@ -241,7 +244,9 @@ public final class MachineContext {
         refused(why);
     }
 
-    /** Returns whether this node will bootstrap its cluster, unless one already exists. */
+    /**
+     * Returns true if this node is going to bootstrap a cluster on its own, unless it finds an existing cluster first.
+     */
     public boolean willBootstrap() {
         return !member.inCluster()
                 && !member.isExcluded()
@@ -262,20 +267,21 @@ public final class MachineContext {
     }
 
     /**
-     * Returns the leader, if one is known and not known to be lost. A voter forgets a lost leader when it starts an election; an observer starts
-     * none and keeps its name.
+     * Returns the leader, if a leader is known and not known to be lost. A voter forgets a lost leader when it starts
+     * an election. An observer starts no elections and keeps the id, so without a quorum this method also checks that
+     * the leader is online.
      */
     public Optional<NodeId> leader() {
         boolean isOutdated = raft.role() == RaftRole.OBSERVER && !raft.quorum();
         return isOutdated ? raft.leader().filter(liveness::isOnline) : raft.leader();
     }
 
-    /** Returns whether a node is this one, or online as observed by this one. */
+    /** Returns true for this node, and for any node that this node observes as online. */
     public boolean isOnline(NodeId id) {
         return id.equals(self()) || liveness.isOnline(id);
     }
 
-    /** Returns whether the latest failure decision on a node is that it is online. */
+    /** Returns true if the latest failure decision in the log says that the node is online. */
     public boolean isOnlineInLog(NodeId id) {
         return state.nodeCondition(id)
                 .filter(condition -> condition.state() == NodeState.ONLINE)
@@ -283,8 +289,8 @@ public final class MachineContext {
     }
 
     /**
-     * Returns the nodes that this one has lost, although they are online according to the log. Returns none if this node was merely paused: it knows
-     * nothing about the others.
+     * Returns the nodes that this node observes as offline, although they are online according to the log. The list is
+     * empty if this node was merely paused, because a pause says nothing about the other nodes.
      */
     public List<NodeId> lostOnlyHere() {
         return liveness().in(NodeState.OFFLINE).stream()
@@ -293,8 +299,9 @@ public final class MachineContext {
     }
 
     /**
-     * Returns whether a node that has not been heard yet is probably running. If there is a view, the log counts only for nodes that have come
-     * online since this one started: it is outdated after a restart of the whole cluster.
+     * Returns true if this node has not heard from a peer yet, but the peer is probably running: it is in the network
+     * view, or online according to the log. If the view contains other nodes, the log counts only for peers that have
+     * come online since this node started, because the log is outdated after a restart of the whole cluster.
      */
     public boolean isPresumedRunning(Peer peer) {
         if (peer.state() != NodeState.UNKNOWN) {
@@ -309,7 +316,7 @@ public final class MachineContext {
                         .isPresent();
     }
 
-    /** Returns whether a message of a node has arrived within the time after which it would be suspect. */
+    /** Returns true if a message from the peer has arrived within the suspect timeout. */
     public boolean wasHeardRecently(Peer peer) {
         return peer.wasHeardAfter(nanos() - tuning.liveness().suspect().toNanos());
     }
@@ -324,12 +331,15 @@ public final class MachineContext {
         return (observed == NodeState.ONLINE) != isOnlineInLog(id);
     }
 
-    /** Returns by how many changes the table of another node is behind that of this one. */
+    /** Returns the number of changes by which another node's copy of the node table lags behind this node's copy. */
     public long lagOf(NodeFacts reported) {
         return Math.max(0, state.table().version() - reported.version());
     }
 
-    /** Returns the tie-breaker of a node; an unreachable one while it is not known. */
+    /**
+     * Returns the tie-breaker of a node. If the node has not reported its tie-breaker yet, the tie-breaker counts as
+     * unreachable.
+     */
     public TieBreakerPlace tieBreakerOf(NodeId id) {
         return id.equals(self())
                 ? member.tieBreaker()
@@ -349,7 +359,7 @@ public final class MachineContext {
         return isNewHere ? setup.self().name() : state.nameOf(id);
     }
 
-    /** Returns the zone of a node; empty if it names none, or has not been heard. */
+    /** Returns the zone of a node; empty if it has none, or if this node has not heard from it. */
     public Optional<String> zoneOf(NodeId id) {
         return id.equals(self())
                 ? setup().zone()

@@ -7,11 +7,11 @@ public interface MachinePart {
         return Long.MAX_VALUE;
     }
 
-    /** Returns the same for work that may wait briefly for a step that is needed anyway. */
+    /** Returns when this part needs a step for deferrable work, which may wait briefly for a step that runs anyway. */
     default long deferrableDeadlineNanos() {
         return Long.MAX_VALUE;
     }
 
-    /** A new epoch has begun, with a log and terms of its own. */
+    /** Discards the state of the previous epoch. The new epoch has its own log and Raft terms. */
     default void resetForEpoch() {}
 }

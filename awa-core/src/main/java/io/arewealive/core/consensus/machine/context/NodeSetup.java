@@ -14,24 +14,25 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The fixed parameters of a node's machine.
+ * The fixed parameters of a node's state machine.
  *
  * @param self the node table entry that this node announces
- * @param zone the nodes with which this one may fail together
+ * @param zone the failure zone: nodes in the same zone may fail together
  * @param cluster the name of the cluster
  * @param software the version of AWA
  * @param home the data directory, as written in commands; empty if the node stores no data
  * @param security the value shown in the status: {@code loopback}, {@code tls} or {@code insecure}
  * @param remedyStyle how messages name operations
- * @param starts the current start of this node and the previous ones
+ * @param starts the current and previous incarnations of this node
  * @param join the addresses through which to join
- * @param joinOptions how a node without a cluster gets one
- * @param seedSettings cluster-wide settings from this node's own configuration; used only when the cluster is bootstrapped
+ * @param joinOptions how a node without a cluster joins or bootstraps one
+ * @param seedSettings cluster-wide settings from this node's own configuration; used only when the cluster is
+ *     bootstrapped
  * @param snapshots when a snapshot is due
  * @param storeRoom the size of the key-value store that the heap of this process can hold, in bytes
  * @param runsPackages whether this node is set up to run failover packages
- * @param tuning used until the settings of the cluster are known
- * @param underCluster computes the tuning from the settings of the cluster; must depend on nothing else
+ * @param tuning the tuning to use until the cluster-wide settings are known
+ * @param underCluster computes the tuning from the cluster-wide settings; must depend on nothing else
  */
 public record NodeSetup(
         Node self,
@@ -57,7 +58,7 @@ public record NodeSetup(
         seedSettings = Map.copyOf(seedSettings);
     }
 
-    /** Returns the number of the current start. */
+    /** Returns the incarnation of this process, a number that identifies the current startup of the node. */
     public long incarnation() {
         return starts.last();
     }
@@ -75,17 +76,18 @@ public record NodeSetup(
         return "awa recover --force" + (home.isEmpty() ? "" : " --data " + home);
     }
 
-    /** Returns whether only processes on the same host can reach this node. It then has no keys either. */
+    /** Returns true if only processes on the same host can reach this node. Such a node has no TLS keys. */
     public boolean isOnLoopback() {
         return security.equals("loopback");
     }
 
     /**
-     * How a node without a cluster gets one.
+     * How a node without a cluster joins or bootstraps one.
      *
-     * @param replace whether it replaces an offline node of the same name
+     * @param replace whether the node replaces an offline node of the same name
      * @param bootstrapMembers the nodes that bootstrap the cluster together, if configured
-     * @param first for the node that bootstraps the cluster alone: how long it first waits for contact from an existing cluster; otherwise empty
+     * @param first present if the node bootstraps the cluster alone: how long it first waits for contact from an
+     *     existing cluster
      * @param discovery present if the nodes find each other through a database
      */
     public record JoinOptions(
@@ -99,10 +101,10 @@ public record NodeSetup(
     }
 
     /**
-     * How long a first node waits for contact from an existing cluster.
+     * How long the first node waits for contact from an existing cluster before it bootstraps a new cluster.
      *
-     * @param silent if no peer connects
-     * @param connected if one does, which then needs time to identify itself
+     * @param silent the wait if no peer connects
+     * @param connected the wait if a peer connects, because the peer needs time to identify itself
      */
     public record FirstWait(Duration silent, Duration connected) {}
 

@@ -36,20 +36,21 @@ public final class Outbox {
         effects.add(new Effect.Send(to, message));
     }
 
-    /** Emits an effect before all others of this step, so that its result is visible to receivers of the others. */
+    /** Emits an effect ahead of all other effects of this step, so that their receivers already see its result. */
     public void emitFirst(Effect effect) {
         effects.add(0, effect);
     }
 
     /**
-     * Returns when this node last sent a message to a node that replaces a heartbeat; a time long ago if it never did. Pings do not, because they
-     * would shift the heartbeats for that node to a step of their own.
+     * Returns when this node last sent the given node a message that serves as a heartbeat, or a time long ago if it
+     * never did. Pings and their replies do not count, because they would shift the heartbeats for that node into a
+     * separate step.
      */
     public long lastSentNanos(NodeId node) {
         return lastSentNanos.getOrDefault(node, clock.startedNanos() - LONG_AGO_NANOS);
     }
 
-    /** Forgets the send times of all other nodes. */
+    /** Keeps the send times of the matching nodes, and discards the rest. */
     public void retainSendTimes(Predicate<NodeId> isKept) {
         lastSentNanos.keySet().removeIf(isKept.negate());
     }

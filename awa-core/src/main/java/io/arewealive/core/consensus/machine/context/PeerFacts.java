@@ -11,15 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What other nodes have reported about themselves, and what this node has measured of them. */
+/**
+ * The facts that other nodes have reported about themselves, and the round trips that this node has measured to them.
+ */
 public final class PeerFacts {
     private final Map<NodeId, Report> reports = new TreeMap<>();
     private final Map<NodeId, RoundTrip> roundTrips = new HashMap<>();
 
-    /** The facts of a node, when it reported them, and by how many changes its table was behind then. */
+    /**
+     * The facts of a node, the time of the report, and the number of changes by which its node table lagged at that
+     * time.
+     */
     public record Report(NodeId node, NodeFacts facts, long atNanos, long lag) {}
 
-    /** Replaces the facts of a node. Returns whether anything but time and log position has changed. */
+    /** Replaces the facts of a node. Returns true if anything other than the time and the log position has changed. */
     public boolean reported(Report report) {
         Report former = reports.put(report.node(), report);
         return former == null || report.facts().differsFrom(former.facts());
@@ -29,7 +34,7 @@ public final class PeerFacts {
         roundTrips.put(node, roundTrip);
     }
 
-    /** Forgets all other nodes. */
+    /** Keeps the facts and measurements of the given nodes, and discards the rest. */
     public void retain(Set<NodeId> nodes) {
         reports.keySet().retainAll(nodes);
         roundTrips.keySet().retainAll(nodes);
@@ -52,7 +57,7 @@ public final class PeerFacts {
         return Optional.ofNullable(roundTrips.get(node));
     }
 
-    /** Returns whether a node has not reported a failure of its disk. */
+    /** Returns true unless the node has reported that its disk has failed or stalled. */
     public boolean canWrite(NodeId node) {
         return factsOf(node).filter(facts -> facts.disk() != DiskState.WORKS).isEmpty();
     }

@@ -13,7 +13,10 @@ public final class ProtocolVersions {
         this.context = context;
     }
 
-    /** Returns the protocol version of a node: as it reports itself, or as last recorded in the replicated state. */
+    /**
+     * Returns the protocol version of a node: the version that it has reported, or else the version last recorded in
+     * the replicated state.
+     */
     public int of(NodeId id) {
         if (id.equals(context.self())) {
             return Protocol.VERSION;
@@ -24,7 +27,10 @@ public final class ProtocolVersions {
                 .orElseGet(() -> context.state().protocol(id));
     }
 
-    /** Returns whether a node runs a version before this one. The first protocol version in the log also means "not recorded yet". */
+    /**
+     * Returns true if a node is known to run a protocol version older than the given version. The first protocol
+     * version counts only if the node has reported it, because in the log that value also means "not recorded yet".
+     */
     public boolean isKnownToLack(NodeId id, int version) {
         int known = of(id);
         return known < version
@@ -32,8 +38,9 @@ public final class ProtocolVersions {
     }
 
     /**
-     * Returns why a feature cannot be used yet: a node in the table is known not to support it. A node whose version is unknown does not
-     * count, because one that crashes while it joins would block the feature for ever.
+     * Returns why a feature cannot be used yet, if a node in the node table is known not to support it. A node whose
+     * version is unknown does not count, because a node that crashes while it joins would otherwise block the feature
+     * forever.
      *
      * @param version the {@link Protocol} version that introduced the feature
      */

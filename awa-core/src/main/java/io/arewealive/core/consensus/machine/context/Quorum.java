@@ -21,21 +21,28 @@ public final class Quorum {
     }
 
     /**
-     * Returns whether there is a quorum, for display: as Raft reports it, except that a leader also needs enough voters that its failure detector
-     * considers online. Raft waits more than twice as long before it ends such a leadership, to avoid ending it unnecessarily.
+     * Returns true if the status should show a quorum. This follows Raft, except that a leader also needs enough voters
+     * that are online according to its failure detector. Raft waits more than twice as long before the leader steps
+     * down, to avoid unnecessary leader changes.
      */
     public boolean isPresent() {
         return context.raft().quorum() && (!context.isLeader() || isReachable());
     }
 
-    /** Returns whether enough voters are online, as observed by this node. The database does not count while it serves another leader. */
+    /**
+     * Returns true if this node observes enough voters as online to form a quorum. The database does not count while it
+     * serves another leader.
+     */
     public boolean isReachable() {
         return context.raft()
                 .deciders()
                 .hasQuorum(id -> id.equals(Membership.DATABASE) ? isDatabaseAvailable() : context.isOnline(id));
     }
 
-    /** The first leader of an epoch has yet to fill the database. */
+    /**
+     * Returns true if the database counts toward the quorum. A database that has lost data does not count, except for
+     * the first leader of an epoch, which has yet to store its log there.
+     */
     private boolean isDatabaseAvailable() {
         boolean isFirstLeader = !context.discovery().hasLog()
                 && context.raft().membership().allVoters().allMatch(context::isOnline);
@@ -54,7 +61,10 @@ public final class Quorum {
         return reachable;
     }
 
-    /** Returns what is missing and what to do, for a client whose command was not written. */
+    /**
+     * Returns the error message for a client whose command was not written: why there is no quorum or leader, and what
+     * to do.
+     */
     public String explain() {
         Set<NodeId> voters = context.raft().membership().voters();
         if (voters.isEmpty()) {
@@ -67,13 +77,13 @@ public final class Quorum {
         return describeMissing() + "; nothing was written. " + remedy() + ", then try again";
     }
 
-    /** Returns what is missing, for the status. */
+    /** Returns the status text that explains why there is no quorum. */
     public String describe() {
         Set<NodeId> voters = context.raft().membership().voters();
         return voters.isEmpty() ? "this node has not joined a cluster yet" : describeMissing();
     }
 
-    /** Returns what is missing and what to do, for a client whose read failed. */
+    /** Returns the error message for a client whose read failed: why there is no quorum, and what to do. */
     public String explainRead() {
         Set<NodeId> voters = context.raft().membership().voters();
         return voters.isEmpty()
@@ -81,14 +91,17 @@ public final class Quorum {
                 : describeMissing() + ". " + remedy() + ", or read the local copy";
     }
 
-    /** Returns the explanation for a client if only this node takes no part in decisions, while others may. */
+    /** Returns an explanation for clients if this node's own log has failed, while the other nodes may still work. */
     public Optional<String> localFault() {
         return context.member().disk() == DiskState.FAILED
                 ? Optional.of("the log of this node has stopped (see its status); use another node")
                 : Optional.empty();
     }
 
-    /** Describes the voters that lack a majority. During a change of voters, these may be the previous ones. */
+    /**
+     * Describes which voters are missing for a quorum. During a membership change, the description may refer to the
+     * outgoing voters.
+     */
     private String describeMissing() {
         Membership membership = context.raft().membership();
         if (membership.usesDatabase()) {

@@ -5,11 +5,14 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import java.util.Optional;
 
-/** Determines whether the database should be a member of the quorum: only if every node that may vote wants that. */
+/**
+ * Determines whether the database should be a member of the quorum. It is a member only if every node that may vote is
+ * configured for that.
+ */
 public final class QuorumChoice {
     private QuorumChoice() {}
 
-    /** Returns the setting of this node. */
+    /** Returns the quorum setting that this node is configured with. */
     public static QuorumSetting own(MachineContext context) {
         return context.setup()
                 .joinOptions()
@@ -18,12 +21,15 @@ public final class QuorumChoice {
                 .orElse(QuorumSetting.INSTANCES);
     }
 
-    /** Returns the setting by which this node selects the voters as the leader. */
+    /** Returns the quorum setting that this node uses to select the voters when it is the leader. */
     public static QuorumSetting agreed(MachineContext context) {
         return objector(context).isPresent() ? QuorumSetting.INSTANCES : own(context);
     }
 
-    /** Returns a node that prevents what this one wants. One whose setting is not known yet keeps the rule as it is. */
+    /**
+     * Returns an online node that may vote and keeps the database out of the quorum, although this node is configured
+     * to include it. A node whose setting is not known yet counts as agreeing with the current quorum rule.
+     */
     public static Optional<NodeId> objector(MachineContext context) {
         if (own(context) == QuorumSetting.INSTANCES) {
             return Optional.empty();

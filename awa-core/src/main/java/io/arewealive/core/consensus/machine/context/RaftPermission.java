@@ -1,12 +1,19 @@
 package io.arewealive.core.consensus.machine.context;
 
-/** What a node may do in its replicated log, according to the discovery table. Nodes that use none may do everything. */
+/**
+ * How a node may take part in Raft, according to the discovery table. A node without a discovery table always has
+ * {@link #ALL}.
+ */
 public enum RaftPermission {
     ALL,
 
-    /** The node has not registered since its start, so it does not know whether its epoch is the current one. */
+    /**
+     * The node may only follow. It has not registered since startup, so it does not know whether its epoch is current.
+     */
     FOLLOW,
 
-    /** Another epoch or cluster has replaced that of this node, or may do so soon. */
+    /**
+     * The node takes no part in Raft, because another epoch or cluster has replaced the node's own, or may do so soon.
+     */
     NONE
 }

@@ -2,14 +2,17 @@ package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.step.Now;
 
-/** Latency and clock offset of a node, when the request was sent that measured them, and the wall-clock time in the reply. */
+/**
+ * The result of a ping: the latency and clock offset of a peer, the time at which the ping was sent, and the peer's
+ * wall-clock time in the reply.
+ */
 public record RoundTrip(double latencyMillis, double clockOffsetMillis, long sentNanos, long wallMillis) {
-    /** Greater offsets are a problem. */
+    /** A larger clock offset is reported as a problem. */
     public static final double MAX_CLOCK_OFFSET_MILLIS = 1_000;
 
     private static final long MAX_DRIFT_MILLIS = 250;
 
-    /** Returns what the clock of that node shows now at most. */
+    /** Returns an upper bound on the peer's wall clock at the given time. */
     public long latestMillisAt(Now now) {
         return wallMillis + (now.nanos() - sentNanos) / 1_000_000;
     }

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What has changed since the last snapshot of the node was published. Called from the node's loop only. */
+/** Tracks the changes since the last status snapshot was published. Called from the node's loop only. */
 public final class StatusChanges {
 
     private final Set<NodeId> rows = new HashSet<>();
@@ -21,7 +21,7 @@ public final class StatusChanges {
         affectsAllRows = true;
     }
 
-    /** Records the same, for publication in this step. */
+    /** Records a change that may affect the row of any node, and requests publication in this step. */
     public void changedNow() {
         changed();
         hurry();
@@ -33,7 +33,7 @@ public final class StatusChanges {
         isTableEdited = true;
     }
 
-    /** Requests the same after a change that may affect any node. */
+    /** Like {@link #tableEdited}, for a change that may affect the row of any node. */
     public void tableChanged() {
         changed();
         tableEdited();
@@ -45,7 +45,10 @@ public final class StatusChanges {
         return taken;
     }
 
-    /** Records a change that affects the rows of these nodes, which may be none, and anything outside the rows. */
+    /**
+     * Records a change that affects only the rows of the given nodes and the parts of the status outside the rows. The
+     * collection may be empty.
+     */
     public void addRows(Collection<NodeId> nodes) {
         isPresent = true;
         rows.addAll(nodes);

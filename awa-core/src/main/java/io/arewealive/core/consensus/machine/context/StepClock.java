@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 public final class StepClock {
     private static final long HANG_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** For how long after its start a node reports no pauses. */
+    /** The time after startup during which a node does not report its own pauses. */
     public static final long STARTUP_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long PAUSE_REPORT_NANOS = Duration.ofMinutes(1).toNanos();
@@ -34,7 +34,10 @@ public final class StepClock {
         now = next;
     }
 
-    /** Returns whether this process has just resumed after a hang. An idle node takes a step about once a second. */
+    /**
+     * Returns true if this process has just resumed after a hang, which is a long gap between two steps. Even an idle
+     * node takes a step about once a second.
+     */
     public boolean hasJustResumed() {
         return hangEndedNanos.isPresent() && now.nanos() - hangEndedNanos.getAsLong() < HANG_NANOS;
     }
@@ -71,7 +74,7 @@ public final class StepClock {
         return now.nanos() - totalDelayNanos;
     }
 
-    /** Returns the longest delay within the last minute. */
+    /** Returns the longest delay of a step within the last minute. */
     public long recentPauseNanos() {
         return now.nanos() - worstPauseAtNanos > PAUSE_REPORT_NANOS ? 0 : worstPauseNanos;
     }

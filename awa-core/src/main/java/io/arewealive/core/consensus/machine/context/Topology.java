@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** The nodes with which this one communicates. */
+/** The nodes with which this node communicates. */
 public final class Topology {
     private Set<NodeId> view = Set.of();
     private List<NodeId> otherNodes = List.of();
@@ -58,22 +58,25 @@ public final class Topology {
         return view;
     }
 
-    /** Returns the view without this node. */
+    /** Returns the members of the network view other than this node. */
     public List<NodeId> otherNodes() {
         return otherNodes;
     }
 
-    /** Returns whether this node monitors only its neighbours. */
+    /** Returns true if the cluster is so large that this node monitors only its neighbors. */
     public boolean isLargeCluster() {
         return isLargeCluster;
     }
 
-    /** Returns whether the cluster is too large for a view. The view then contains only this node. */
+    /** Returns true if the cluster is too large for a JGroups view. The view then contains only this node. */
     public boolean isViewSuspended() {
         return isViewSuspended;
     }
 
-    /** Returns whether this node of a large cluster has agreed with the log for a while, so that its neighbours monitor it as it monitors them. */
+    /**
+     * Returns true if, in a large cluster, this node's observations have matched the log for a while. Its neighbors
+     * then monitor it just as it monitors them.
+     */
     public boolean hasSettledNeighbours() {
         return hasSettledNeighbours;
     }
@@ -82,7 +85,7 @@ public final class Topology {
         return selectedReceivers;
     }
 
-    /** Returns the nodes from which this one should pull the log. */
+    /** Returns the nodes from which this node should pull the log. */
     public List<NodeId> preferredUpstreams() {
         return preferredUpstreams;
     }

@@ -5,12 +5,14 @@ import io.arewealive.core.consensus.step.LivenessTiming;
 import java.util.Map;
 
 /**
- * Timing and limits in effect: from the node's own configuration, and from the cluster-wide settings once they are known.
+ * The timing and limits in effect. They come from the node's own configuration until the cluster-wide settings are
+ * known.
  *
  * @param liveness timing of the failure detector
  * @param raft timing of the replicated log
  * @param votersMax the maximum number of voters
- * @param overruled settings whose value in the node's own configuration differs from the cluster: the effective value by key
+ * @param overruled the effective values, by key, of the settings for which the cluster overrides the node's own
+ *     configuration
  */
 public record Tuning(
         LivenessTiming liveness, RaftTiming raft, int votersMax, SizeLimits sizes, Map<String, String> overruled) {

@@ -51,12 +51,12 @@ public final class ClusterSearch implements MachinePart {
         return status;
     }
 
-    /** Returns the members of the cluster that this node has reached while it had none. */
+    /** Returns the cluster members that this node has reached before it joined. */
     public List<NodeId> members() {
         return joining.members();
     }
 
-    /** Handles an input if it concerns only the search, and returns whether it does. */
+    /** Handles an input that concerns only the search for a cluster. Returns false for any other input. */
     public boolean handle(Input input) {
         if (input instanceof Input.OwnAddresses own) {
             bootstrap.ifPresent(each -> each.setOwnAddresses(own.addresses()));
@@ -95,7 +95,7 @@ public final class ClusterSearch implements MachinePart {
         firstNode.ifPresent(FirstNode::viewChanged);
     }
 
-    /** This node has taken over the id that was reserved for its name. */
+    /** Asks to join again after this node has adopted the id that was reserved for its name. */
     public void renamed() {
         joining.renamed();
     }

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Recognizes instances that use a copy of the database. They have the keys, the id and the addresses of this cluster, and may have continued its
- * log. Only their rows are in another table. Called from the node's loop only.
+ * Recognizes instances that use a copy of the database, so that their messages can be ignored. They have the keys, the
+ * id and the addresses of this cluster, and may have continued its log. The only difference is that their rows are in
+ * another discovery table. Called from the node's loop only.
  */
 final class CopiedInstances {
     private static final int MAX_SENDERS = 4_096;
@@ -21,13 +22,13 @@ final class CopiedInstances {
     private final DiscoveryView view;
     private final RestartedInstances restarted;
 
-    /** The senders that have no database, or run an earlier version. */
+    /** The senders that need no row in the discovery table, because they have no database or run an earlier version. */
     private final Set<NodeId> exempt = BoundedMap.set(MAX_SENDERS);
 
     /** The nodes whose rows this node has seen. They stay accepted if a restore removes those rows. */
     private final Set<NodeId> registered = BoundedMap.set(MAX_SENDERS);
 
-    /** When each sender without a row was first heard. */
+    /** When this node first heard from each sender that has no row in the discovery table. */
     private final Map<NodeId, Long> heardNanos = new BoundedMap<>(MAX_SENDERS);
 
     private long readNanos;
@@ -39,7 +40,7 @@ final class CopiedInstances {
         this.readNanos = context.nanos();
     }
 
-    /** The table was read by a request of this time. */
+    /** Handles a successful read of the discovery table whose request was sent at the given time. */
     void tableRead(long sentNanos) {
         readNanos = sentNanos;
         restarted.tableRead(sentNanos);
@@ -48,7 +49,7 @@ final class CopiedInstances {
     }
 
     /**
-     * Returns whether a message is ignored. A request to join is answered with the reason.
+     * Returns true if a message must be ignored. A rejected join request is answered with the reason.
      *
      * @param isStrict whether to ignore all members that have not registered since their restart
      */
@@ -70,7 +71,9 @@ final class CopiedInstances {
                 .factsOf(from)
                 .flatMap(facts -> facts.platform().quorum())
                 .isPresent()) {
-            exempt.remove(from); // it was admitted unchecked, and now loses its vote like a silent node
+            // The node has a database after all, although it was admitted without a check. Revoke its exemption, so
+            // that without a row it loses its vote like a silent node.
+            exempt.remove(from);
             return isMissing && view.isCurrent();
         }
         if (hasNoDatabase(message)) {
@@ -83,7 +86,9 @@ final class CopiedInstances {
             return true;
         }
         if (!view.isCurrent() && !isMissing) {
-            return false; // after a change of the password, only new instances reach the database
+            // Accept the join request unchecked while the table cannot be read: after a password change, only new
+            // instances reach the database.
+            return false;
         }
         context.send(
                 from,

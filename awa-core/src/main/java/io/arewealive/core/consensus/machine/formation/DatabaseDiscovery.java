@@ -75,7 +75,11 @@ public final class DatabaseDiscovery implements MachinePart {
 
     private record Request(long number, long sentNanos, boolean writes, Duration timeout) {}
 
-    /** @param enter makes this node a member of the cluster and the epoch of a head */
+    /**
+     * Creates the discovery for one node.
+     *
+     * @param enter makes this node a member of the cluster and epoch that a log head names
+     */
     public DatabaseDiscovery(
             MachineContext context,
             DiscoverySetup setup,
@@ -113,11 +117,12 @@ public final class DatabaseDiscovery implements MachinePart {
         Duration before = timeout();
         which.set(wanted, context.nanos());
         if (!timeout().equals(before)) {
-            context.discovery().readSoon(); // instances without the settings learn the timeout from the table
+            // Write the new timeout soon, because instances that do not have the settings learn it from the table.
+            context.discovery().readSoon();
         }
     }
 
-    /** Returns the timeout for the row of this node. */
+    /** Returns the silence timeout to store in this node's row. */
     private Duration timeout() {
         return longer(configuredTimeout(), leaseTimeout.at(context.nanos()));
     }
@@ -130,7 +135,10 @@ public final class DatabaseDiscovery implements MachinePart {
         return one.compareTo(other) < 0 ? other : one;
     }
 
-    /** Returns whether a message is ignored: while this node writes the first state of a new epoch, or if its sender uses another database. */
+    /**
+     * Returns true if a message must be ignored: while this node writes the first state of a new epoch or is silent, or
+     * if the sender uses another database.
+     */
     public boolean rejects(Input.Received in) {
         if (isForming || context.discovery().isSilent()) {
             return true;
@@ -145,10 +153,13 @@ public final class DatabaseDiscovery implements MachinePart {
     @Override
     public void resetForEpoch() {
         takeover.resetForEpoch();
-        dropClaim(); // the log that it was based on is gone
+        dropClaim(); // Drop any claim to form the cluster, because the log that it was based on is gone.
     }
 
-    /** Records a connection that failed because the peer has other keys, as it does if the keys are stored in another database. */
+    /**
+     * Records a connection that failed because the peer has different TLS keys, which happens if the keys are stored in
+     * another database.
+     */
     public void keysRefused(String peer) {
         move.keysRefused(peer);
     }
@@ -158,7 +169,10 @@ public final class DatabaseDiscovery implements MachinePart {
         view.heard(node, context.nanos());
     }
 
-    /** The new epoch is on disk. Writing it may have taken so long that another one has begun, so this node registers again. */
+    /**
+     * Registers this node again once the new epoch is on disk, because the write may have taken so long that yet
+     * another epoch has begun.
+     */
     public void formed() {
         isForming = false;
         isRegistered = false;
@@ -180,7 +194,8 @@ public final class DatabaseDiscovery implements MachinePart {
             context.freshness().leasesLost(context.nanos());
         }
         if (permission != context.discovery().permission()) {
-            // A new epoch has log lines of its own.
+            // Log only critical fencing. Fencing because of a new epoch is a warning, and the epoch change is logged
+            // elsewhere.
             fenced.filter(problem -> problem.severity() == Severity.CRITICAL).ifPresent(this::log);
             context.discovery().permit(permission);
             replication.updateCandidacy();
@@ -208,7 +223,8 @@ public final class DatabaseDiscovery implements MachinePart {
         wasSynced = context.isSynced();
         pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty(), timeout()));
         if (context.discovery().hasPublished(timeout())) {
-            context.discovery().timeoutPublished(timeout()); // a shorter one may be stored from now on
+            // Lower the recorded timeout before the request, because it may store a shorter timeout at any moment.
+            context.discovery().timeoutPublished(timeout());
         }
         context.emit(new Effect.QueryDiscovery(lastRequest, changes));
     }
@@ -258,7 +274,10 @@ public final class DatabaseDiscovery implements MachinePart {
         return Stream.concat(changes.stream(), further.stream()).toList();
     }
 
-    /** A voter that has just returned, or a disk that works again, probably makes a new epoch unnecessary. */
+    /**
+     * Postpones a new epoch when a voter has just returned, and while this node's disk does not work. An election after
+     * the voter's return or the disk's recovery probably makes a new epoch unnecessary.
+     */
     private void awaitElection() {
         long running =
                 context.raft().membership().allVoters().filter(view::isRenewed).count();
@@ -316,13 +335,15 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         if (claimed.isPresent()
                 && claimed.equals(view.cluster())
-                && !entries.isForeign()) { // also if the answer to the claim was lost
+                // The table shows this node's claim, so form the cluster, even if the reply to the claim was lost.
+                && !entries.isForeign()) {
             isForming = true;
             replication.pause();
             context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
             dropClaim();
         } else if (context.isSynced() && claimedLog.isPresent()) {
-            dropClaim(); // if it still arrives, the cluster is formed once more
+            // The cluster works again. If the claim still reaches the database, the cluster is formed once more.
+            dropClaim();
         }
     }
 
@@ -382,7 +403,10 @@ public final class DatabaseDiscovery implements MachinePart {
         context.emit(new Effect.LogLine(problem.severity(), problem.message() + "; " + problem.remedy()));
     }
 
-    /** Returns what operators should know: why this node is fenced, cannot use the table, or does not form the cluster; or that others cannot join. */
+    /**
+     * Returns the most important discovery problem: why this node is fenced, cannot use the table or does not form the
+     * cluster, or that other instances cannot join.
+     */
     public Optional<Problem> problem() {
         return fencing()
                 .or(this::failureProblem)

@@ -9,12 +9,16 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Holds back a node that was restarted with another database, as long as it hears instances that still use the previous database. Otherwise both
- * sides would accept writes during a rolling change of the URL. Called from the node's loop only.
+ * Holds back a node that was restarted with another database, as long as it hears from instances that still use the
+ * previous database. Otherwise both sides would accept writes during a rolling change of the database URL. Called from
+ * the node's loop only.
  */
 final class DatabaseMove {
 
-    /** Long enough for running instances to connect and to send several messages. */
+    /**
+     * How long this node waits to hear from instances that use the previous database. They need time to connect and to
+     * send several messages.
+     */
     private static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final MachineContext context;
@@ -24,14 +28,19 @@ final class DatabaseMove {
     private long waitUntilNanos;
     private Optional<String> reason = Optional.empty();
 
-    /** @param isInProcess tells whether the database runs inside this process. Other instances cannot move to such a database */
+    /**
+     * Creates the guard for one node.
+     *
+     * @param isInProcess tells whether the database runs inside this process; other instances cannot move to such a
+     *     database
+     */
     DatabaseMove(MachineContext context, DiscoveryView view, BooleanSupplier isInProcess) {
         this.context = context;
         this.view = view;
         this.isInProcess = isInProcess;
     }
 
-    /** Records that the data directory was last used with another table. */
+    /** Begins the move, because the data directory was last used with another discovery table. */
     void begin() {
         isInProgress = context.raft().membership().usesDatabase() && !isInProcess.getAsBoolean();
         boolean hasOtherVoters =
@@ -39,7 +48,7 @@ final class DatabaseMove {
         waitUntilNanos = context.nanos() + (hasOtherVoters ? SILENCE_NANOS : 0);
     }
 
-    /** Records a message from a member of this cluster that uses another table. */
+    /** Extends the wait after a message from a member of this cluster that uses another discovery table. */
     void heardElsewhere(NodeId node) {
         waitFor(
                 SILENCE_NANOS,
@@ -47,7 +56,10 @@ final class DatabaseMove {
                         + " of this cluster is running, but is not registered in this database");
     }
 
-    /** Records a failed handshake. These are rarer than messages, so the wait is longer. */
+    /**
+     * Extends the wait after a TLS handshake has failed because of different keys. The wait is longer than after a
+     * message, because handshakes are rarer.
+     */
     void keysRefused(String peer) {
         waitFor(
                 view.timeout().toNanos(),
@@ -62,7 +74,7 @@ final class DatabaseMove {
         }
     }
 
-    /** Completes the move as soon as a leader works with this table. */
+    /** Completes the move as soon as the cluster has a leader that is registered in this discovery table. */
     void tick() {
         if (isInProgress && context.raft().quorum()) {
             isInProgress = context.raft().leader().flatMap(view::rowOf).isEmpty();

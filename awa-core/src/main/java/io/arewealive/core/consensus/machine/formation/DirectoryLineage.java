@@ -25,9 +25,15 @@ final class DirectoryLineage {
 
     private enum State {
         UNCHECKED,
-        /** Checked again after each read, because running instances may be about to refill a restored table. */
+        /**
+         * The directory does not match the table. It is checked again after each read, because running instances may be
+         * about to refill a restored table.
+         */
         FOREIGN,
-        /** Checked again until this node has registered, because other instances may write in the meantime. */
+        /**
+         * The directory matches the table. It is checked again until this node has registered, because other instances
+         * may write in the meantime.
+         */
         ACCEPTED,
         REGISTERED
     }
@@ -50,7 +56,8 @@ final class DirectoryLineage {
         this.replication = replication;
         this.own = stored;
         this.random = random;
-        // A log that has been in several tables may conflict with the logs of the nodes that it knows.
+        // Stay silent until the check if this log has been stored in several tables, because it may conflict with the
+        // logs of the known peers.
         context.discovery()
                 .setSilent(context.raft().lastIndex() > 0
                         && stored.filter(lineage -> !lineage.departures().isEmpty())
@@ -61,7 +68,10 @@ final class DirectoryLineage {
         return state == State.FOREIGN;
     }
 
-    /** Handles a request that allows no check. An unchecked node now contacts its peers, because they may need it to work without the database. */
+    /**
+     * Handles a request to the table whose result does not allow the check. An unchecked node then contacts its peers
+     * anyway, because they may need it to work without the database.
+     */
     void skipCheck() {
         updateSilence();
     }
@@ -93,7 +103,7 @@ final class DirectoryLineage {
     private void store(Lineage next) {
         if (!own.equals(Optional.of(next))) {
             own = Optional.of(next);
-            context.emit(new Effect.StoreLineage(next)); // durable before any later log entry
+            context.emit(new Effect.StoreLineage(next)); // The lineage becomes durable before any later log entry.
         }
     }
 
@@ -120,7 +130,7 @@ final class DirectoryLineage {
         }
     }
 
-    /** Returns the change that creates or updates the row, if one is needed. */
+    /** Returns the change that creates or updates the lineage row, if one is needed. */
     Optional<RowChange> renewal() {
         return hasData() ? changeTo(wanted()) : Optional.empty();
     }
@@ -148,7 +158,11 @@ final class DirectoryLineage {
         return own.isPresent() && hasData() && !isBehind() ? table.receiving(own.get(), ownLog().end()) : table;
     }
 
-    /** A log without a mark was written by an earlier version, and is probably a restored dump of the table that this directory knows. */
+    /**
+     * Returns the mark for a table that has no lineage row. If the table has a log, an earlier version wrote it, and it
+     * is probably a restored dump of the table that this directory knows, so it gets the directory's mark. Otherwise
+     * the mark is random.
+     */
     private long markForTable() {
         return own.isPresent() && view.hasLog() ? own.get().mark() : random.nextLong();
     }

@@ -44,7 +44,10 @@ final class DiscoveryEntries {
         this.random = random;
     }
 
-    /** Returns whether the table names another cluster than that of this node, or another epoch of the same number. */
+    /**
+     * Returns true if the table names a different cluster, or a different epoch with the same number as this node's
+     * epoch.
+     */
     boolean isForeign() {
         return context.member().inCluster()
                 && view.cluster()
@@ -54,7 +57,7 @@ final class DiscoveryEntries {
                         .isPresent();
     }
 
-    /** Returns whether the table names a later epoch than that of this node. */
+    /** Returns true if the table names an epoch later than this node's epoch. */
     boolean isSuperseded() {
         return context.member().inCluster()
                 && view.cluster()
@@ -62,7 +65,10 @@ final class DiscoveryEntries {
                         .isPresent();
     }
 
-    /** Notes that this node is a member, once it has caught up, or if it was one when its previous process ended. */
+    /**
+     * Marks this node as a member of the current epoch once it has caught up, or if it was a member when its previous
+     * process exited.
+     */
     void updateMembership() {
         boolean wasMember = view.cluster().isEmpty()
                 || isPermanent()
@@ -90,7 +96,11 @@ final class DiscoveryEntries {
                         : InstanceEntry.Progress.NONE);
     }
 
-    /** A node that cannot write does not form the cluster, so others must not wait for it if the database has its data, or its log has stopped. */
+    /**
+     * Returns true if other nodes must not wait for this node's data. That is the case if this node cannot write, and
+     * so cannot form the cluster, while the database holds a log and either that log has all of this node's committed
+     * entries or this node's disk has failed for good.
+     */
     private boolean isDispensable() {
         DiskState disk = context.member().disk();
         return disk != DiskState.WORKS
@@ -138,7 +148,10 @@ final class DiscoveryEntries {
         return changes;
     }
 
-    /** Returns the stored entry, or a new one if it is missing, from a backup, or far behind the fencing tokens. */
+    /**
+     * Returns the stored cluster entry, or a new entry if the stored one is missing, comes from a backup, or is far
+     * behind the current fencing tokens.
+     */
     private ClusterEntry currentCluster() {
         return view.cluster()
                 .filter(stored -> isSuperseded()
@@ -157,7 +170,8 @@ final class DiscoveryEntries {
     ClusterEntry nextCluster() {
         UUID unique = BootstrapConsensus.newClusterId(random);
         long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.wallMillis()));
-        // A node that has left its row behind may have worked after the recorded stop.
+        // Keep the recorded stop time only if no node has left its row behind, because such a node may have worked
+        // after that time.
         boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
         return view.cluster()
                 .map(stored -> new ClusterEntry(
@@ -174,7 +188,8 @@ final class DiscoveryEntries {
         changes.add(put(next));
         LogHead head = view.headOf(view.cluster().orElse(next));
         if (head.revision() != RowChange.ABSENT || QuorumChoice.own(context) != QuorumSetting.INSTANCES) {
-            // This ends the vote of the database in the former epoch. Its log stays until this node has replaced it.
+            // Reset the log head, which revokes the database's vote in the previous epoch. The stored log stays until
+            // this node has replaced it.
             var claimed = new LogHead(
                     LogHead.newRevision(random),
                     next.clusterId(),

@@ -3,8 +3,8 @@ package io.arewealive.core.consensus.machine.formation;
 import java.time.Duration;
 
 /**
- * The time after which a silent node counts as gone, which follows the lease. A shorter one applies only when the former one has passed, because
- * holders rely on their former leases until these end.
+ * The time after which a silent node counts as gone, which is derived from the lease duration. A shorter timeout takes
+ * effect only after the previous timeout has elapsed, because holders rely on their existing leases until those expire.
  */
 final class DiscoveryTimeout {
 

@@ -22,10 +22,16 @@ import java.util.stream.Collectors;
  * the permanent state of instances that share only a database. Called from the node's loop only.
  */
 final class Exclusion {
-    /** A replacement that starts next to its predecessor usually connects sooner, and so still takes over quickly. */
+    /**
+     * How long this node must watch an unreachable instance work before it treats that instance as out of reach. A
+     * replacement that starts alongside its predecessor usually connects sooner, and so still takes over quickly.
+     */
     private static final Duration WATCH_TIME = Duration.ofSeconds(3);
 
-    /** Longer than a slow instance needs for its first connection. */
+    /**
+     * How long this node waits before it reports unreachable instances. This is longer than a slow instance needs for
+     * its first connection.
+     */
     private static final Duration REPORT_TIME = Duration.ofSeconds(12);
 
     private static final int MAX_NAMED = 3;
@@ -36,10 +42,10 @@ final class Exclusion {
     private Optional<LogHead> lastHead = Optional.empty();
 
     /**
-     * An active instance that this process has never heard.
+     * An active instance from which this process has never received a message.
      *
-     * @param firstNanos when this node first saw it
-     * @param writeNanos when this node last saw it write to the table
+     * @param firstNanos when this node first saw the instance in the table
+     * @param writeNanos when this node last saw the instance write to the table
      */
     private record Watched(InstanceEntry entry, Optional<DiscoveryRow> row, long firstNanos, long writeNanos) {
         boolean hasWorkedFor(Duration time) {
@@ -52,7 +58,9 @@ final class Exclusion {
         this.view = view;
     }
 
-    /** Call after each successful read of the table. */
+    /**
+     * Updates the watched instances and the reported problem. Call after each successful read of the discovery table.
+     */
     void tableRead() {
         boolean wasReported = context.discovery().hasReportedExclusion();
         Optional<NodeId> headWriter =
@@ -72,7 +80,10 @@ final class Exclusion {
         }
     }
 
-    /** An instance stays watched if it loses its quorum for a moment, as it does after a pause. */
+    /**
+     * Returns true if another instance is active and this process has never heard from it. An instance that is already
+     * watched still counts as active if it briefly loses its quorum, as it does after a pause.
+     */
     private boolean isActiveStranger(InstanceEntry entry) {
         NodeId node = entry.node();
         boolean isActive = entry.quorum()
@@ -89,13 +100,19 @@ final class Exclusion {
         return new Watched(entry, row, before.firstNanos(), hasWritten ? now : before.writeNanos());
     }
 
-    /** Returns whether this node has watched a leader work without ever reaching it. It then cannot tell a pause of that leader from a crash. */
+    /**
+     * Returns true if this node has seen a leader write to the table for a while without ever reaching it. This node
+     * then cannot tell a pause of that leader from a crash.
+     */
     boolean hasOnlyWatched(NodeId leader) {
         Watched found = watched.get(leader);
         return found != null && found.entry().quorum() && found.hasWorkedFor(WATCH_TIME);
     }
 
-    /** Returns the instances that have worked for this time and still do. There are none if this node has reached another active instance. */
+    /**
+     * Returns the unreachable instances that have been active for the given time and still are. The list is empty if
+     * this node has reached any active instance.
+     */
     private List<InstanceEntry> unreachable(Duration time) {
         if (context.raft().quorum()
                 || view.instances()
@@ -111,7 +128,10 @@ final class Exclusion {
                 .toList();
     }
 
-    /** Only an alert of the cluster is resolved when this instance stops, so this node leaves the alert to active instances that can deliver it. */
+    /**
+     * Returns true if an unreachable active instance has an alert receiver. This node then leaves the alert to the
+     * cluster, because only the cluster can resolve the alert after this instance stops.
+     */
     private boolean isReportedByCluster() {
         return unreachable(WATCH_TIME).stream().anyMatch(InstanceEntry::hasReceivers);
     }
@@ -135,7 +155,10 @@ final class Exclusion {
                         + loopbackHint(context)));
     }
 
-    /** Returns the addition to a remedy for a node that other hosts cannot reach, because it has no keys. */
+    /**
+     * Returns a hint to append to a remedy if this node has no TLS keys and other hosts therefore cannot reach it;
+     * otherwise an empty string.
+     */
     static String loopbackHint(MachineContext context) {
         return context.setup().isOnLoopback() && context.topology().view().size() <= 1
                 ? "; instances on several hosts need awa.security.keystore or awa.discovery.keys=database"

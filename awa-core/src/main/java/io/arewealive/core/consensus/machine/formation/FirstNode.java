@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Bootstraps the cluster on the node configured as its first one. Before that, it waits for contact from nodes that know its address: a node that
- * has lost its data would otherwise create a second cluster beside its own. Called from the node's loop only.
+ * Bootstraps the cluster on the node that is configured as the first node. Before that, it waits for contact from nodes
+ * that know its address, because a node that has lost its data would otherwise create a second cluster next to the
+ * existing one. Called from the node's loop only.
  */
 final class FirstNode {
 
@@ -40,7 +41,10 @@ final class FirstNode {
         hasConnection = true;
     }
 
-    /** Handles contact from a node at this address that belongs to a cluster of the same name. */
+    /**
+     * Cancels the bootstrap and excludes this node, because a node at the given address already belongs to a cluster of
+     * the same name.
+     */
     void clusterAt(String place) {
         if (!decided) {
             decided = true;
@@ -58,7 +62,10 @@ final class FirstNode {
         }
     }
 
-    /** Pauses of this process do not count, because it accepts no connections during them. */
+    /**
+     * Returns when the waiting period is over. Pauses of this process extend the period, because it accepts no
+     * connections during them.
+     */
     long deadlineNanos() {
         if (decided || listensSinceNanos.isEmpty()) {
             return Long.MAX_VALUE;

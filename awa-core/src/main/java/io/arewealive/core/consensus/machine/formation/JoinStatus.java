@@ -63,7 +63,8 @@ public final class JoinStatus {
         }
         String reason = reason();
         if (!reason.equals(lastMessage)) {
-            // With a database, an ordinary start may wait for former instances.
+            // With a database, log the first line only as information, because a normal startup may have to wait for
+            // previous instances.
             boolean isExpected = usesDatabase() && !hasLogged;
             hasLogged = true;
             lastMessage = isExpected ? "" : reason;
@@ -74,7 +75,10 @@ public final class JoinStatus {
         }
     }
 
-    /** Returns why this node has not joined yet; afterwards, or if it is critical, a problem of the discovery table. */
+    /**
+     * Returns why this node has not joined yet. Returns the discovery problem instead if that problem is critical, or
+     * if this node is no longer waiting to join.
+     */
     public Optional<Problem> problem() {
         Optional<Problem> discovery = discoveryProblem.get();
         return isWaiting()
@@ -90,7 +94,10 @@ public final class JoinStatus {
                 : discovery;
     }
 
-    /** Returns whether this node is waiting to join. A node that was refused is not; its refusal is reported elsewhere. */
+    /**
+     * Returns true if this node is waiting to join. A refused node does not count as waiting, because the refusal is
+     * reported elsewhere.
+     */
     private boolean isWaiting() {
         return !context.member().inCluster() && context.member().refusal().isEmpty();
     }
@@ -145,12 +152,18 @@ public final class JoinStatus {
                                 + (isAlone() ? "" : ", and that their cluster has a quorum"));
     }
 
-    /** Returns the mismatch with another node, if this node is isolated: its own keys or cluster name may be wrong. */
+    /**
+     * Returns a problem if this node is isolated and a peer has different keys or a different cluster name. This node's
+     * own configuration may then be wrong.
+     */
     public Optional<Problem> mismatch() {
         return isAlone() ? refusedPeers.mismatch(context.wording()) : Optional.empty();
     }
 
-    /** Returns an address in {@code awa.join} that differs from the one of this node only in its port, if the list does not contain this node. */
+    /**
+     * Returns an address in {@code awa.join} that differs from this node's address only in its port, if the list does
+     * not contain this node.
+     */
     private Optional<String> portMismatch() {
         String own = context.setup().self().address();
         String host = own.substring(0, own.lastIndexOf(':') + 1);
@@ -165,7 +178,7 @@ public final class JoinStatus {
         return context.setup().joinOptions().discovery().isPresent();
     }
 
-    /** Returns whether this node hears no other one, in the view or outside it. */
+    /** Returns true if this node hears from no other node, inside or outside the network view. */
     public boolean isAlone() {
         return context.topology().view().size() <= 1
                 && (context.member().inCluster()

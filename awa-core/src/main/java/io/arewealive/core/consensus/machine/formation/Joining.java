@@ -18,11 +18,12 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Joins this node to a cluster. It asks the reachable nodes one at a time until one admits it: first those known to be in a cluster, then the
- * others, in random order. Called from the node's loop only.
+ * Joins this node to a cluster. It asks the reachable nodes one at a time until one admits it: first the known cluster
+ * members, then the other nodes, in random order. Called from the node's loop only.
  *
- * <p>A member that has answered is asked even if no common view follows, as when the coordinator of the view hangs or is busy. The view gets a
- * head start, because it rejects a second process with the same node id.
+ * <p>A member that has answered is asked even if it never appears in this node's JGroups view, as happens when the view
+ * coordinator hangs or is busy. That request is delayed briefly, because joining the view first lets JGroups reject a
+ * second process with the same node id.
  */
 final class Joining {
 
@@ -36,7 +37,7 @@ final class Joining {
     private final RandomGenerator random;
     private final Set<NodeId> members = new HashSet<>();
 
-    /** The members outside the view, with the time from which they are asked. */
+    /** The cluster members outside the network view, each with the time from which it may be asked. */
     private final Map<NodeId, Long> outsideView = new BoundedMap<>(MAX_OUTSIDE_VIEW);
 
     private List<NodeId> candidates = new ArrayList<>();
@@ -70,8 +71,9 @@ final class Joining {
     }
 
     /**
-     * Notes that a node belongs to a cluster, and asks it next unless such a node is being asked already. Nodes without a cluster, as at a first
-     * start, cannot admit this node, so it does not wait for them.
+     * Records that a node belongs to a cluster, and asks it next unless another member is already being asked. This
+     * node does not wait for replies from nodes without a cluster, as at the first startup of a cluster, because they
+     * cannot admit it.
      */
     void memberReached(NodeId member) {
         if (!context.topology().view().contains(member)) {

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Tells Raft what the discovery table shows of the log, and loads that log when this node needs it. Called from the node's loop only. */
+/**
+ * Tells Raft what the discovery table shows about the log in the database, and downloads that log when this node needs
+ * it. Called from the node's loop only.
+ */
 final class LogTakeover {
     private final MachineContext context;
     private final DiscoveryView view;
@@ -30,7 +33,7 @@ final class LogTakeover {
     private final Consumer<LogHead> enter;
     private Optional<LogDownload> download = Optional.empty();
 
-    /** The whole log, for a new epoch. */
+    /** The completed download of the whole log, with which a new epoch begins. */
     private Optional<LogDownload> whole = Optional.empty();
 
     private long offeredRevision;
@@ -38,13 +41,23 @@ final class LogTakeover {
     private long emptyNanos;
     private boolean isAlone;
 
-    /** An uncompressed log stays so if a restore empties the table, because the version that created it may be deployed again. */
+    /**
+     * True if the database has held an uncompressed log. The log then stays uncompressed even if a restore empties the
+     * table, because the earlier version that created it may be deployed again.
+     */
     private boolean hasSeenPlainLog;
 
-    /** Since when the table has shown this node. Until then, a leader may have believed itself alone, and written nothing. */
+    /**
+     * When the table first showed this node's row. Before that, a leader may have believed that it was alone, and
+     * written nothing.
+     */
     private OptionalLong registeredNanos = OptionalLong.empty();
 
-    /** @param enter makes this node a member of the cluster and the epoch of a head */
+    /**
+     * Creates the takeover for one node.
+     *
+     * @param enter makes this node a member of the cluster and epoch that a log head names
+     */
     LogTakeover(
             MachineContext context,
             DiscoveryView view,
@@ -66,7 +79,7 @@ final class LogTakeover {
         offeredRevision = RowChange.ABSENT;
     }
 
-    /** Call at the beginning of each step. */
+    /** Tells Raft how this node may use the database. Call at the beginning of each step. */
     void update() {
         emptyNanos = context.raft().lastIndex() == 0 ? context.nanos() : emptyNanos;
         if (context.raft().quorum()) {
@@ -92,7 +105,10 @@ final class LogTakeover {
                         FencingTokens.termAt(context.wallMillis())));
     }
 
-    /** Only a leader that is about to create the log needs the answer, which takes a pass over all nodes. */
+    /**
+     * Returns true if a new log in the database may be compressed. The version check iterates over all nodes, so it
+     * runs only on a leader that is about to create the log.
+     */
     private boolean mayCompress() {
         return !hasSeenPlainLog
                 && !context.raft().database().hasLog()
@@ -127,7 +143,9 @@ final class LogTakeover {
         if (!isAbandoned
                 && head.filter(each -> each.log().isOpen() && isOnlyWatched(each))
                         .isPresent()) {
-            view.clusterActive(context.nanos()); // when the wait ends, this node takes over the log without a new epoch
+            // Postpone a new epoch, so that this node takes over the log in the current epoch if the unreachable leader
+            // stays silent.
+            view.clusterActive(context.nanos());
         }
         boolean isOpen = isAbandoned
                 && head.filter(each -> each.holdsLog() && each.log().isOpen()).isPresent()
@@ -146,7 +164,8 @@ final class LogTakeover {
                 && context.member().isCaughtUp()
                 && context.raft().membership().isVoter(context.self());
         if (isOpen || hasLostLeader || (isAbandoned && context.raft().lastIndex() > 0)) {
-            // Raft ignores a log while it installs a snapshot.
+            // Offer an abandoned log again even if it is unchanged, because Raft ignores the offer while it installs a
+            // snapshot.
             boolean mayRepeat = isAbandoned && !context.raft().database().hasLostData();
             own.filter(each -> canBeAdopted(each) && (mayRepeat || each.revision() != offeredRevision))
                     .ifPresent(each -> load(each, context.raft().commit(), this::offer));
@@ -159,7 +178,11 @@ final class LogTakeover {
                 && head.epoch().equals(context.epoch());
     }
 
-    /** A leader that misses a voter keeps writing, so silence counts from when this node has lost it. */
+    /**
+     * Returns true if the leader that owns the stored log has been silent for too long, has no row, or is this node
+     * itself. The silence counts at the earliest from when this node lost its quorum, because a leader that misses a
+     * voter keeps writing to the database.
+     */
     private boolean isAbandoned(LogHead head, long sentNanos) {
         long silence = Math.min(
                 Math.min(sentNanos - view.headSinceNanos(), sentNanos - quorumNanos),
@@ -185,13 +208,16 @@ final class LogTakeover {
         return view.workingSince(since).anyMatch(entry -> !context.isOnline(entry.node()));
     }
 
-    /** Returns whether the log in the database is, or was before its removal, more up to date than that of this node. */
+    /** Returns true if the log in the database is, or was before its removal, more up to date than this node's log. */
     boolean isAhead() {
         return view.isAhead(
                 context.epoch(), context.raft().lastIndex(), context.raft().lastTerm());
     }
 
-    /** A log that is ahead but ends before the commit index conflicts with committed entries. */
+    /**
+     * Returns true if this node can adopt the log in the database. That log must be ahead and extend beyond the commit
+     * index, because a shorter log would conflict with committed entries.
+     */
     private boolean canBeAdopted(LogHead head) {
         return head.holdsLog()
                 && isAhead()
@@ -204,7 +230,10 @@ final class LogTakeover {
         view.clusterActive(context.nanos());
     }
 
-    /** Returns whether this node has what it needs to begin a new epoch, and loads it otherwise. */
+    /**
+     * Returns true if this node has the log that it needs to begin a new epoch. Otherwise starts downloading that log
+     * from the database.
+     */
     boolean prepareEpoch() {
         Optional<LogHead> needed = view.head().filter(head -> view.hasLog() && isAhead());
         whole = whole.filter(loaded ->
@@ -218,7 +247,7 @@ final class LogTakeover {
         return needed.isEmpty() || whole.isPresent();
     }
 
-    /** Returns the log with which a new epoch begins; empty if it is that of this node. */
+    /** Returns the downloaded log with which a new epoch begins; empty if the epoch begins with this node's own log. */
     Optional<RecoveredState> logForEpoch() {
         return whole.map(LogDownload::result);
     }

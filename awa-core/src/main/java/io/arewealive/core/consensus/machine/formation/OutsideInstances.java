@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reports instances that renew their rows but do not join. A console that asks the cluster would not see them. Called from the node's loop only. */
+/**
+ * Reports instances that renew their rows in the discovery table but do not join the cluster. A monitoring system that
+ * queries the cluster would otherwise not see them. Called from the node's loop only.
+ */
 final class OutsideInstances {
     private static final Duration JOIN_TIME = Duration.ofSeconds(45);
 
@@ -36,7 +39,10 @@ final class OutsideInstances {
         addresses.forEach(address -> sinceNanos.putIfAbsent(address, context.nanos()));
     }
 
-    /** The row of an instance that has ended counts as renewed for the timeout. */
+    /**
+     * Returns a problem for the first instance that has failed to join for too long. The limit includes the discovery
+     * timeout, because the row of an instance that has exited counts as renewed for that long.
+     */
     Optional<Problem> problem() {
         return sinceNanos.entrySet().stream()
                 .filter(each -> context.raft().quorum()

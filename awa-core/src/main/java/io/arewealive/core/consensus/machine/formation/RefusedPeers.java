@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts refused messages of the last minute by sender and cause.
+ * Counts the refused messages of the last minute by sender and cause.
  *
- * <p>Unauthenticated peers must not fill the log or the status: the status shows one problem for each combination of peer and kind of cause, and
- * a single one for all beyond {@value #MAX_CAUSES}; the log contains one line per minute for each kind. Called from the node's loop only.
+ * <p>The output is limited, so that unauthenticated peers cannot flood the log or the status. The status shows one
+ * problem for each combination of peer and kind of cause, and one shared problem for all combinations beyond {@value
+ * #MAX_CAUSES}. The log gets one line per minute for each kind. Called from the node's loop only.
  */
 public final class RefusedPeers {
 
@@ -30,7 +31,7 @@ public final class RefusedPeers {
     private final Map<String, Refusal> byCause = new LinkedHashMap<>();
     private final Map<String, Report> reportedByKind = new HashMap<>();
 
-    /** The last log line about a kind of cause, and the number of refused messages since. */
+    /** The time of the last log line about one kind of cause, and the number of messages refused since then. */
     private record Report(long nanos, long suppressed) {}
 
     private static final class Refusal {
@@ -134,7 +135,10 @@ public final class RefusedPeers {
         }
     }
 
-    /** For an isolated node, returns a peer that it refuses, or that refuses it, because of different keys or cluster names. */
+    /**
+     * Returns the problem for an isolated node if it refuses a peer, or a peer refuses it, because of different keys or
+     * cluster names.
+     */
     Optional<Problem> mismatch(Wording wording) {
         return byCause.values().stream()
                 .filter(refusal -> refusal.isAboutKeys() || refusal.isAboutName())
@@ -166,7 +170,7 @@ public final class RefusedPeers {
         return end < 0 ? why.substring(0, Math.min(why.length(), 40)) : why.substring(0, end);
     }
 
-    /** Removes the port, which differs for each connection. */
+    /** Returns the sender's address without the port, which differs for each connection. */
     private static String host(String from) {
         return from.length() > MAX_TEXT_LENGTH
                 ? from.substring(0, MAX_TEXT_LENGTH)

@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recognizes members that were restarted with another database, so that they can neither take over this cluster nor work in it.
+ * Recognizes members that were restarted with another database, so that they can neither take over this cluster nor
+ * work in it.
  *
- * <p>A process reports when it has registered in its table, and it registers before it campaigns or begins an epoch. If this table still lacks the row
- * of that process afterwards, the process uses another table. A restarted member that has not registered anywhere is accepted, because it may be unable
- * to reach the database, but this node takes no log entries from it. Called from the node's loop only.
+ * <p>A process reports when it has registered in its discovery table, and it registers before it campaigns or begins an
+ * epoch. If this node's table still lacks the row of that process afterwards, the process uses another table. A
+ * restarted member that has not registered anywhere is accepted, because it may be unable to reach the database, but
+ * this node takes no log entries from it. Called from the node's loop only.
  */
 final class RestartedInstances {
 
@@ -40,7 +42,7 @@ final class RestartedInstances {
     /** The nodes that can be checked, because their latest row has an incarnation. The rows of earlier versions have none. */
     private final Set<NodeId> checkable = BoundedMap.set(MAX_SENDERS);
 
-    /** The unregistered processes that this node has heard. */
+    /** The unregistered processes from which this node has received a message. */
     private final Set<Start> heard = BoundedMap.set(MAX_SENDERS);
 
     /** When each unregistered process first tried to lead, or reported that it has registered. */
@@ -68,7 +70,7 @@ final class RestartedInstances {
     }
 
     /**
-     * Returns true if a message is ignored.
+     * Returns true if a message must be ignored.
      *
      * @param isStrict whether even a member that only follows must be registered
      */
@@ -83,14 +85,17 @@ final class RestartedInstances {
             return false;
         }
         if (heard.add(sender)) {
-            context.discovery().readSoon(); // so that its row is known before the next election
+            // Read the table early, so that the sender's row is known before the next election.
+            context.discovery().readSoon();
         }
         Long claimed = claimNanos.get(sender);
         if (claimed != null && readNanos - claimed > 0) {
             return true;
         }
         if (!view.isCurrent()) {
-            return false; // old voters must yield to a new epoch even if they cannot reach the database
+            // Accept the message unchecked, because old voters must yield to a new epoch even if they cannot reach the
+            // database.
+            return false;
         }
         Message message = in.message().withoutEpoch();
         boolean triesToLead = triesToLead(in.message());
@@ -106,13 +111,16 @@ final class RestartedInstances {
         return isStrict || triesToLead || servesLog(message);
     }
 
-    /** A sender that uses this table is confirmed by the next read, so it should not wait for a timeout. */
+    /**
+     * Tells the sender to retry its command instead of waiting for a timeout. If the sender uses this table, the next
+     * read will confirm that.
+     */
     private void requestRetry(NodeId sender, Message.Submit submit) {
         try {
             CommandId id = Envelope.decode(submit.command()).id();
             context.send(sender, new Message.SubmitReply(id, new SubmitResult.NotAppended()));
         } catch (WireException e) {
-            // The command is reported when the sender repeats it after its registration.
+            // Ignore the unreadable command here. It is logged when the sender repeats it after registering.
         }
     }
 

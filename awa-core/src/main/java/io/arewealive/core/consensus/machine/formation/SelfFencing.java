@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Detects that another node may be about to continue without this one, in a cluster that recovers automatically.
+ * Detects that another node may be about to continue without this node, in a cluster that recovers automatically.
  *
- * <p>That node waits until it has had no sign of this one for the whole timeout, neither in the database nor on the network. This node stops
- * after half of it, which leaves the other half for its leases to end. Called from the node's loop only.
+ * <p>The other node waits until it has had no sign of this node for the whole timeout, neither in the database nor on
+ * the network. This node fences itself after half of the timeout, which leaves the other half for its leases to expire.
+ * Called from the node's loop only.
  */
 final class SelfFencing {
     private final MachineContext context;
@@ -47,7 +48,10 @@ final class SelfFencing {
                                         peer.state() != NodeState.LEFT && lastContactNanos(peer.id()) - oldest < 0));
     }
 
-    /** Returns when a node has last received a message of this one. Only its reply proves that. */
+    /**
+     * Returns when this node sent the last ping that the given node has answered. Only a reply proves that the node has
+     * heard from this node.
+     */
     private long lastContactNanos(NodeId node) {
         return context.peers()
                 .roundTripTo(node)

@@ -5,7 +5,9 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.RoundTrip;
 import java.util.Optional;
 
-/** What the slowest and the fastest wall clock show now, among this node and the online nodes that it monitors. */
+/**
+ * The current times of the slowest and the fastest wall clock among this node and the online nodes that it monitors.
+ */
 record ClockRange(long earliestMillis, long latestMillis) {
 
     /** Returns the range, which includes the errors of the measurements; empty while the clock of a voter that may be running is unknown. */

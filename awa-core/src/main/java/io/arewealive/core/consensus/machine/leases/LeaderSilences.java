@@ -10,16 +10,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Determines on a new Raft leader until when its predecessors can have confirmed a keep-alive.
+ * Lets a new Raft leader determine the latest time at which an earlier leader can have confirmed a lease keep-alive.
  *
- * <p>Each one was confirmed by a quorum that received a heartbeat after it, and one of those nodes is among any quorum of the new term. Each voter
- * therefore reports with its vote for how long it has heard no leader. If the voters have been replaced since, this node has itself received the entry
- * that replaced them. Called from the node's loop only.
+ * <p>Each keep-alive was confirmed by a quorum that received a heartbeat after it, and any quorum of the new term
+ * includes one of those nodes. Each voter therefore reports with its vote how long ago it last heard from a leader. If
+ * the voters have been replaced since, this node has itself received the entry that replaced them. Called from the
+ * node's loop only.
  */
 public final class LeaderSilences {
 
     private final MachineContext context;
-    /** When each voter of {@link #term} last heard a leader at the latest. */
+    /**
+     * For each voter that has reported in {@link #term}, an upper bound on the time at which it last heard from a
+     * leader.
+     */
     private final Map<NodeId, Long> heardNanos = new HashMap<>();
 
     private Epoch epoch = Epoch.FIRST;
@@ -29,7 +33,7 @@ public final class LeaderSilences {
         this.context = context;
     }
 
-    /** Returns the report that precedes a vote of this node. */
+    /** Returns the report that this node sends before its vote: how long ago it last heard from a leader. */
     public static LeaseMessage.LeaderSilence report(MachineContext context, long term) {
         return new LeaseMessage.LeaderSilence(
                 term, context.nanos() - context.raft().lastReplicationNanos());
@@ -46,17 +50,24 @@ public final class LeaderSilences {
         }
     }
 
-    /** Returns whether the reports belong to this term. Each epoch counts its terms separately. */
+    /**
+     * Returns true if the stored reports belong to the given term of the current epoch. Each epoch counts its terms
+     * separately.
+     */
     private boolean areOf(long current) {
         return term == current && epoch.equals(context.epoch());
     }
 
-    /** Returns the time after which no earlier leader has received a keep-alive that it confirmed; now if too few voters have reported. */
+    /**
+     * Returns the latest time at which an earlier leader can have received a keep-alive that it confirmed; the current
+     * time if too few voters have reported.
+     */
     long lastKeepAliveNanos() {
         long now = context.nanos();
         long own = now - context.raft().lastReplicationNanos();
         Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
-        // Under the wheel, a keep-alive needs all voters. Otherwise the database has confirmed it at an unknown time.
+        // Under the DATABASE rule, the database may have confirmed a keep-alive at any time, so its silence is 0. Under
+        // the WHEEL rule, a keep-alive needs all voters, so this node's own silence applies.
         long ofDatabase = context.raft().membership().has(QuorumRule.DATABASE) ? 0 : own;
         Map<NodeId, Long> known = Map.of(context.self(), own, Membership.DATABASE, ofDatabase);
         long ofQuorum = context.raft()

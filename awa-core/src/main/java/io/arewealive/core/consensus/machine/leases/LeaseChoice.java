@@ -18,25 +18,29 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Chooses between the lease of the settings and a long one, for a node that has too little CPU time to renew the former reliably.
+ * Chooses between the configured lease and a long lease. The long lease is for a node that has too little CPU time to
+ * renew the configured lease reliably.
  *
- * <p>Self-fencing relies on a timeout of three leases. With a discovery table, the long lease therefore applies only while the row of this node
- * states such a timeout, which all nodes honour. Called from the node's loop only.
+ * <p>Self-fencing relies on a timeout of three leases. With a discovery table, the long lease therefore applies only
+ * while this node's row states such a timeout, which all nodes honor. Called from the node's loop only.
  */
 public final class LeaseChoice {
-    /** The highest limit, in cores, that selects the long lease before any delay has been observed. */
+    /** With a CPU limit of at most this many cores, the long lease applies even before any delay has been observed. */
     private static final double MAX_SMALL_LIMIT = 1.0;
 
-    /** A database that does not answer delays the work of a node by no more than this. */
+    /**
+     * The maximum wait for the first lease choice, so that an unresponsive database does not delay the node's work any
+     * longer.
+     */
     private static final long MAX_FIRST_CHOICE_NANOS = Duration.ofSeconds(3).toNanos();
 
     /**
-     * What the choice depends on.
+     * The parameters of the lease choice.
      *
-     * @param isAllowed tells from the cluster-wide settings whether the lease may be chosen
-     * @param cpuLimit returns the current quota of this process, in cores
+     * @param isAllowed tells from the cluster-wide settings whether this node may choose the long lease
+     * @param cpuLimit returns the current CPU quota of this process, in cores
      * @param startup how long the delays of a starting JVM are ignored
-     * @param calm after how long without an overload the short lease applies again
+     * @param calm how long the node must be free of overload before the configured lease applies again
      */
     public record Setup(
             Predicate<Map<String, String>> isAllowed,
@@ -71,12 +75,12 @@ public final class LeaseChoice {
         this.context = context;
     }
 
-    /** Call before the first step. */
+    /** Sets the parameters of the lease choice. Call before the first step. */
     public void begin(Setup given) {
         setup = given;
     }
 
-    /** Chooses the lease after a step with this delay. */
+    /** Chooses the lease again after a step that ran late by the given time. */
     public void tick(long lateNanos) {
         if (context.clock().uptimeNanos() >= setup.startup().toNanos() && delays.add(lateNanos, context.nanos())) {
             overloadedNanos = Optional.of(context.nanos());
@@ -117,7 +121,10 @@ public final class LeaseChoice {
                 .map(any -> Cause.LATE_LOOP);
     }
 
-    /** Returns whether work may begin. A first claim with the short lease could expire before the long one applies. */
+    /**
+     * Returns true once the first lease choice is made, so that work may begin. Work claimed earlier would use the
+     * short lease, which could expire before the long lease applies.
+     */
     public boolean hasChosen() {
         return hasChosen;
     }
@@ -127,7 +134,7 @@ public final class LeaseChoice {
         return inForce.map(any -> setup.longLease());
     }
 
-    /** Returns the information for the status while the long lease applies. */
+    /** Returns an informational problem for the status while the long lease applies. */
     public Optional<Problem> problem() {
         return inForce.map(cause -> switch (cause) {
             case CPU_LIMIT ->

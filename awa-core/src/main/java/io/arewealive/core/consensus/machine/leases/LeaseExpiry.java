@@ -20,15 +20,16 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /**
- * Expires leases that were not renewed in time, on the leader of the log.
+ * Expires leases that were not renewed in time. Only the Raft leader does so.
  *
- * <p>A lease is counted from when its grant or renewal was applied on this node, which is later than its holder counts from, plus a margin for
- * clock drift. All nodes track these times, so a change of the leader does not extend a lease. Only after a period without a quorum, when no
- * lease could be renewed, does a new leader restart all leases with their full duration. The expiry is a command in the log, which has no effect
- * if a renewal precedes it. For locks this is the latest end; see {@link LockExpiry}.
+ * <p>A lease runs from when its grant or renewal was applied on this node, plus a margin for clock drift. The holder
+ * counts from an earlier time. All nodes track these times, so a leader change does not extend a lease. Only after a
+ * period without a quorum, when no lease could be renewed, does a new leader restart all leases with their full
+ * duration. The expiry is a command in the log, which has no effect if a renewal precedes it. {@link LockExpiry} may
+ * expire the lease of a lock earlier.
  *
- * <p>Only the leader knows of {@linkplain LeaseKeepAlives keep-alives}. Its successor counts the leases of leaderships from the latest time at which
- * one can have been confirmed.
+ * <p>Only the leader knows of {@linkplain LeaseKeepAlives keep-alives}. A new leader therefore counts the leases of
+ * leaderships from the latest time at which a keep-alive can have been confirmed.
  *
  * <p>Called from the node's loop only.
  */
@@ -71,7 +72,7 @@ public final class LeaseExpiry implements MachinePart {
         this.locks = new LockExpiry(context, this::submit);
     }
 
-    /** Restarts the time of leases that an applied command has granted or renewed. */
+    /** Restarts the timers of the leases that an applied command has granted or renewed. */
     public void applied(Applied applied) {
         appliedIndex = applied.index();
         applied.leases().forEach(this::startTimer);
@@ -81,7 +82,10 @@ public final class LeaseExpiry implements MachinePart {
         }
     }
 
-    /** The end of a lease is not reported here, and only on the leader does its timer run out. */
+    /**
+     * Removes the timers of leases that no longer exist. They would otherwise pile up, because this class is not told
+     * when a lease is released or expires, and timers fire only on the leader.
+     */
     private void forgetEnded() {
         List.copyOf(byLease.keySet()).stream()
                 .filter(lease -> context.state().kv().term(lease).isEmpty())
@@ -93,7 +97,10 @@ public final class LeaseExpiry implements MachinePart {
         context.state().kv().term(lease).ifPresentOrElse(this::startTimer, () -> cancel(lease));
     }
 
-    /** A new instance that has waited for the silence of the database need not wait that long again. */
+    /**
+     * Starts the timer of a lease. If this node is replaying a log that it took over from the database, the timer
+     * starts when that log went silent, so that a new instance does not wait for the same period twice.
+     */
     private void startTimer(Term term) {
         long now = context.nanos();
         long from = context.raft()
@@ -113,7 +120,10 @@ public final class LeaseExpiry implements MachinePart {
         return nanos + nanos / DRIFT_DIVISOR;
     }
 
-    /** Restarts the time of leases for a keep-alive. Returns false, and changes nothing, if one of them has ended or is about to. */
+    /**
+     * Restarts the timers of leases for a keep-alive. Returns false, and changes nothing, if any of the leases no
+     * longer exists or is about to expire.
+     */
     boolean restart(List<Long> leases) {
         List<Due> restarted = new ArrayList<>();
         for (long lease : leases) {
@@ -132,13 +142,16 @@ public final class LeaseExpiry implements MachinePart {
         return true;
     }
 
-    /** Returns when this node expires a lease at the earliest, unless it is that of a lock. */
+    /**
+     * Returns the earliest time at which this node, as the leader, expires a lease. The lease of a lock may expire
+     * sooner.
+     */
     public OptionalLong endNanos(long lease) {
         Due due = byLease.get(lease);
         return isLeader && due != null ? OptionalLong.of(due.atNanos()) : OptionalLong.empty();
     }
 
-    /** Handles the report that precedes a vote for this node. */
+    /** Handles a voter's report of when it last heard from a leader, which precedes its vote for this node. */
     void silenceReported(NodeId voter, LeaseMessage.LeaderSilence silence) {
         silences.reported(voter, silence);
     }
@@ -178,7 +191,10 @@ public final class LeaseExpiry implements MachinePart {
         }
     }
 
-    /** Prepares the expiry times when this node becomes the leader. Leases from a snapshot have none yet. */
+    /**
+     * Prepares the expiry times when this node becomes the leader. Leases that came from a snapshot get their first
+     * timer here.
+     */
     private void becomeLeader() {
         Map<Long, Due> before = wasRenewalPossible() ? Map.copyOf(byLease) : Map.of();
         byLease.clear();
@@ -201,7 +217,7 @@ public final class LeaseExpiry implements MachinePart {
         return due.notBefore(Math.min(untilNanos, latest) + durationNanos(term));
     }
 
-    /** Returns whether leases could be renewed all the time, except for no longer than an election takes. */
+    /** Returns true if leases could be renewed until now, apart from a gap no longer than an election timeout. */
     private boolean wasRenewalPossible() {
         long maxGap = context.tuning().raft().electionMax().toNanos();
         return lastQuorumNanos.isPresent() && context.nanos() - lastQuorumNanos.getAsLong() <= maxGap;

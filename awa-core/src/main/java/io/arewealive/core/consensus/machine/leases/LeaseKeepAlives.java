@@ -26,21 +26,28 @@ import java.util.Optional;
 /**
  * Renews the leases of leaderships without log entries, so that an idle cluster does not write to its disks.
  *
- * <p>The Raft leader restarts the time of the leases, and replies when a quorum has answered its next heartbeat. A later leader therefore knows that
- * no keep-alive was confirmed after its voters last heard from a leader ({@link LeaderSilences}). Whenever a keep-alive is not possible, is refused
- * or remains unanswered, the renewal is written to the log instead. Called from the node's loop only.
+ * <p>The Raft leader restarts the timers of the leases, and replies when a quorum has answered its next heartbeat. A
+ * later leader therefore knows that no keep-alive was confirmed after its voters last heard from a leader ({@link
+ * LeaderSilences}). Whenever a keep-alive is not possible, is refused or remains unanswered, the renewal is written to
+ * the log instead. Called from the node's loop only.
  */
 public final class LeaseKeepAlives implements MachinePart {
 
-    /** For how long after a renewal in the log its lease may be kept alive. A new leader extends no lease by more than this. */
+    /**
+     * How long keep-alives may renew a lease after its last renewal in the log. A new leader extends no lease by more
+     * than this.
+     */
     static final long MAX_UNLOGGED_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** A renewal may wait for a heartbeat only if its timeout lasts this many of them. */
+    /**
+     * A renewal uses a keep-alive, which waits for the next heartbeat, only if its timeout is at least this many
+     * heartbeat intervals.
+     */
     private static final int MIN_TIMEOUT_HEARTBEATS = 8;
 
     private static final int REPLY_TIMEOUT_HEARTBEATS = 2;
     private static final int MAX_PENDING = 10_000;
-    /** Tokens above this value belong to keep-alives, unless they belong to {@code LinearReads}. */
+    /** Raft tokens above this value belong to keep-alives, up to the higher range that {@code LinearReads} uses. */
     private static final long FIRST_TOKEN = 1L << 61;
 
     private record Renewal(Input.Submit request, long sinceNanos) {}
@@ -51,16 +58,19 @@ public final class LeaseKeepAlives implements MachinePart {
     private final CommandSubmissions submissions;
     private final LeaseExpiry expiry;
 
-    /** The keep-alives of this node that wait for a reply, by their numbers, the oldest first. */
+    /** This node's keep-alives that are waiting for a reply, by number, oldest first. */
     private final Map<Long, Renewal> pending = new LinkedHashMap<>();
-    /** When this node submitted each of its renewals to the log, until it is applied. */
+    /** The submission times of this node's renewals that were sent to the log and are not applied yet. */
     private final Map<CommandId, Long> submittedNanos = new BoundedMap<>(MAX_PENDING);
     /** When this node submitted the latest applied renewal of each lease. */
     private final Map<Long, Long> loggedNanos = new BoundedMap<>(KvState.MAX_LEASES);
     /** On the leader, the keep-alives that wait for a quorum, by their tokens. */
     private final Map<Long, Requester> unconfirmed = new HashMap<>();
 
-    /** When another entry was last applied or a keep-alive failed. The next one would probably fail, too, and only delay its renewal. */
+    /**
+     * When this node last applied an entry that concerns more than leases, or a keep-alive last failed. Shortly after
+     * that, renewals go straight to the log, because a keep-alive would probably fail and only delay the renewal.
+     */
     private long busyNanos;
 
     private long lastNumber;
@@ -71,10 +81,12 @@ public final class LeaseKeepAlives implements MachinePart {
         this.submissions = submissions;
         this.expiry = expiry;
         this.busyNanos = context.nanos();
-        this.lastNumber = context.setup().incarnation() << Integer.SIZE; // replies to earlier starts may still arrive
+        // Use a separate number range for each incarnation, because replies to an earlier process of this node may
+        // still arrive.
+        this.lastNumber = context.setup().incarnation() << Integer.SIZE;
     }
 
-    /** Returns whether a command is a renewal by this node's own leader election. */
+    /** Returns true if a command is a lease renewal from AWA's own leader election on this node. */
     public boolean handles(Input.Submit request) {
         return KvKeys.isOwnAuthor(request.author()) && request.command().isRenewal();
     }
@@ -108,7 +120,10 @@ public final class LeaseKeepAlives implements MachinePart {
         return logged != null && context.nanos() - logged < MAX_UNLOGGED_NANOS;
     }
 
-    /** Any node may become the leader, and must know then that the log does not contain all renewals. */
+    /**
+     * Returns true if all nodes support keep-alives. Any node may become the leader, and must then know that the log
+     * does not contain all renewals.
+     */
     private boolean isSupported() {
         return context.versions().incompatibility(Protocol.KEEP_ALIVES).isEmpty();
     }
@@ -121,7 +136,10 @@ public final class LeaseKeepAlives implements MachinePart {
                 request.token(), request.commandId(), request.author(), request.command(), Math.max(0, left)));
     }
 
-    /** An entry was applied on this node. */
+    /**
+     * Handles a log entry that this node has applied, and records which leadership leases this node has renewed with
+     * it.
+     */
     public void applied(Applied applied) {
         if (!applied.affectsOnlyLeases()) {
             busyNanos = context.nanos();
@@ -133,7 +151,7 @@ public final class LeaseKeepAlives implements MachinePart {
                         .forEach(lease -> loggedNanos.put(lease, nanos)));
     }
 
-    /** Handles a message of another node, or of this one if it is the leader. */
+    /** Handles a lease message from another node, or from this node itself if it is the leader. */
     public void received(NodeId from, LeaseMessage message) {
         if (message instanceof LeaseMessage.KeepAlive keepAlive) {
             requested(new Requester(from, keepAlive.number()), keepAlive.leases());
@@ -146,7 +164,10 @@ public final class LeaseKeepAlives implements MachinePart {
         }
     }
 
-    /** An entry that is not applied yet may end one of the leases. A log that has such entries is being written anyway. */
+    /**
+     * Handles a keep-alive request on the leader. The request is refused while the log has unapplied entries, because
+     * one of them may remove a lease, and the log is being written anyway.
+     */
     private void requested(Requester requester, List<Long> leases) {
         boolean isLogIdle = context.raft().applied() == context.raft().lastIndex();
         if (context.isLeader() && isLogIdle && isSupported() && expiry.restart(leases)) {
@@ -157,7 +178,10 @@ public final class LeaseKeepAlives implements MachinePart {
         }
     }
 
-    /** Raft has confirmed or rejected a read. Returns whether its token belongs to a keep-alive. */
+    /**
+     * Replies to a keep-alive after Raft has confirmed or rejected its read. Returns true if the token belongs to a
+     * keep-alive.
+     */
     public boolean readEnded(long token, boolean isConfirmed) {
         Requester requester = unconfirmed.remove(token);
         if (requester != null) {
@@ -166,7 +190,10 @@ public final class LeaseKeepAlives implements MachinePart {
         return requester != null;
     }
 
-    /** Returns whether a voter that has not confirmed a keep-alive could become the leader, and then rely on its own silence. */
+    /**
+     * Returns true if a voter that did not confirm the keep-alive could become the next leader. The keep-alive is then
+     * refused, because that voter would time the leases from its own last contact with a leader.
+     */
     private boolean bypassesSuccessor() {
         return context.raft().isAlone()
                 || (context.raft().database().isNeeded()
@@ -216,7 +243,7 @@ public final class LeaseKeepAlives implements MachinePart {
         leaderChanged();
     }
 
-    /** Writes the renewals to the log whose keep-alives have not been answered in time. */
+    /** Writes a renewal to the log if its keep-alive has not been answered in time. */
     public void tick() {
         while (!pending.isEmpty() && deadlineNanos() - context.nanos() <= 0) {
             failed(pending.remove(pending.keySet().iterator().next()));

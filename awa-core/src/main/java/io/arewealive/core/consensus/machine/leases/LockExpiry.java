@@ -21,11 +21,13 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Ends locks on time. {@link LeaseExpiry} alone would end them late: it adds a margin, and counts again after each restart.
+ * Expires locks on time. {@link LeaseExpiry} alone would expire them late, because it adds a margin and restarts its
+ * timers after each restart.
  *
- * <p>The Raft leader stores when a lock ends by the fastest wall clock, and expires it when the slowest one has passed that time. A node also
- * follows the time by its monotonic clock from when it learns of the lock, so that a jump of all clocks does not end it early. The end is an
- * ordinary key, bound to the lease of the lock, with the value {@code RENEWALS@MILLIS}.
+ * <p>The Raft leader stores the expiry time of a lock according to the fastest wall clock, and expires the lock when
+ * the slowest wall clock has passed that time. Each node also times the lock with its monotonic clock from when it
+ * learns of the lock, so that a jump of all clocks does not expire it early. The expiry time is stored in an ordinary
+ * key, bound to the lease of the lock, with the value {@code RENEWALS@MILLIS}.
  *
  * <p>Called from the node's loop only.
  */
@@ -35,12 +37,12 @@ final class LockExpiry {
     private static final long RETRY_MILLIS = 2_000;
     private static final long CLOCK_POLL_MILLIS = 200;
     private static final long MAX_WAIT_MILLIS = 10_000;
-    /** Covers the fractions of milliseconds that the clocks and their measurements omit. */
+    /** A margin for the fractions of a millisecond that the clocks and their measurements omit. */
     private static final long ROUNDING_MILLIS = 3;
 
     private static final int MAX_PER_STEP = 500;
 
-    /** A lock that is released within this time needs no log entry for its end. */
+    /** The delay before the expiry time of a lock is stored. A lock that is released sooner needs no such log entry. */
     private static final long STORE_DELAY_NANOS = Duration.ofMillis(50).toNanos();
 
     /**
@@ -63,7 +65,7 @@ final class LockExpiry {
         this.submit = submit;
     }
 
-    /** A lease has been granted or renewed. */
+    /** Starts tracking a lease that has been granted or renewed, if it belongs to a lock. */
     void applied(long lease) {
         forgetEarlierEpoch();
         context.state()
@@ -74,7 +76,7 @@ final class LockExpiry {
                         term, context.clock().now(), !context.member().isCaughtUp())));
     }
 
-    /** Checks all locks, including those from a snapshot. */
+    /** Schedules a check of every lock when this node becomes the leader, including the locks from a snapshot. */
     void becomeLeader() {
         forgetEarlierEpoch();
         checks.clear();
@@ -115,7 +117,7 @@ final class LockExpiry {
         }
     }
 
-    /** Called on the leader only. */
+    /** Checks the locks that are due. Called on the leader only. */
     void tick() {
         for (int i = 0; i < MAX_PER_STEP && deadlineNanos() <= context.nanos(); i++) {
             KnownLock lock = checks.remove().lock();
@@ -133,7 +135,7 @@ final class LockExpiry {
         }
     }
 
-    /** Stores the end of the lock, or expires it. Returns the milliseconds until the next check. */
+    /** Stores the expiry time of the lock, or expires the lock. Returns the milliseconds until the next check. */
     private long check(KnownLock lock, String key, ClockRange clocks) {
         Term term = lock.term();
         long knownMillis = (context.nanos() - lock.learned().nanos()) / 1_000_000;

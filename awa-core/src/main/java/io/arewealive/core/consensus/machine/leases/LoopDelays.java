@@ -5,13 +5,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tells a loop that keeps running late from one that has paused once. A renewal passes through about fifteen threads, so delays that are harmless
- * alone use up a short lease if each thread suffers them.
+ * Distinguishes an event loop that keeps running late from a loop that has paused once. A lease renewal passes through
+ * about fifteen threads, so delays that are harmless alone use up a short lease if each thread suffers them.
  */
 final class LoopDelays {
     private static final long LATE_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** Delays that are closer to each other count once, because one pause can delay several steps. */
+    /** Delays less than this time apart count as one, because a single pause can delay several steps. */
     private static final long SEPARATION_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
@@ -19,7 +19,7 @@ final class LoopDelays {
 
     private final Deque<Long> delayedNanos = new ArrayDeque<>();
 
-    /** Records the delay of a step, and returns whether it shows an overload. */
+    /** Records the delay of a step. Returns true if the recent delays indicate an overload. */
     boolean add(long lateNanos, long nowNanos) {
         if (lateNanos < LATE_NANOS
                 || (!delayedNanos.isEmpty() && nowNanos - delayedNanos.getLast() < SEPARATION_NANOS)) {

@@ -1,4 +1,4 @@
-/** Keeps leases alive, and ends leases and locks on time. */
+/** Keeps leases alive, and expires leases and locks on time. */
 @NullMarked
 package io.arewealive.core.consensus.machine.leases;
 

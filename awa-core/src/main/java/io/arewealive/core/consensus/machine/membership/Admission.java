@@ -32,7 +32,10 @@ public final class Admission {
         this.submissions = submissions;
     }
 
-    /** Returns whether a log from the database still has a predecessor of this name online, on which the leader is about to decide. */
+    /**
+     * Returns true if another node with the same name is still online according to a log from the database, although
+     * this node has not heard from it. The leader is about to decide whether that predecessor is offline.
+     */
     static boolean isNameInDoubt(MachineContext context, Node node) {
         return context.raft().membership().usesDatabase()
                 && context.state()
@@ -71,8 +74,8 @@ public final class Admission {
     }
 
     /**
-     * Returns whether another node has the name and is running, which the log does not say yet. It would count as gone and be replaced, so the
-     * request is ignored until it is repeated.
+     * Returns true if another node with the same name is running, but the log does not show that yet. That node would
+     * count as gone and be replaced, so the join request is ignored until it is repeated.
      */
     private boolean isNameOfNewMember(Node joining) {
         return context.state()
@@ -87,8 +90,9 @@ public final class Admission {
     }
 
     /**
-     * Returns whether messages of this node are ignored because it no longer belongs to the cluster. The leader, whose knowledge is the most
-     * recent, also notifies the node. A node that still votes is heard until it has been replaced as a voter.
+     * Returns true if messages from the given node must be ignored, because it no longer belongs to the cluster. The
+     * leader, whose knowledge is the most recent, also notifies the node. Messages from a voter are accepted until it
+     * has been replaced as a voter.
      */
     public boolean rejects(NodeId from) {
         Optional<String> refusal = context.state().table().refusal(from);

@@ -92,7 +92,10 @@ public final class AlertTimers implements MachinePart {
         context.state().table().view().nodes().forEach(this::update);
     }
 
-    /** Determines how long there was no quorum before this node became the leader. Periods that another leader has observed do not count. */
+    /**
+     * Determines how long the cluster had no quorum before this node became the leader. Periods that another leader has
+     * observed do not count.
+     */
     private void watchQuorum() {
         boolean there = context.raft().quorum();
         if (there && !context.isLeader()) {
@@ -107,7 +110,10 @@ public final class AlertTimers implements MachinePart {
         hasQuorum = there;
     }
 
-    /** Tracks on every node since when other nodes have been away, so that a new leader knows it. */
+    /**
+     * Tracks when each other node stopped being online. Every node does this, so that a new leader already knows these
+     * times.
+     */
     private void watchAway() {
         Set<NodeId> there = new HashSet<>();
         for (Peer peer : context.liveness().peers()) {
@@ -161,7 +167,7 @@ public final class AlertTimers implements MachinePart {
         return since != null && (leftBefore || context.nanos() - since >= hold.toNanos());
     }
 
-    /** Returns the minimum time that a command submitted now would have. */
+    /** Returns a lower bound on the timestamp that a command submitted now would get. */
     private long timeMillis() {
         return Math.max(context.state().timeMillis(), context.wallMillis());
     }

@@ -30,9 +30,9 @@ import java.util.Set;
 /**
  * Stops this node gracefully: a leader transfers its leadership, a voter is replaced, and then all nodes are notified.
  *
- * <p>A permanent node remains a voter for its return unless a full node can replace it. A node that does not vote also notifies the leader and
- * waits for a heartbeat interval, since it may already be a voter without knowing it. The node leaves in any case when its time is up or when
- * there is no other node to replace it.
+ * <p>A permanent node is expected to return, so it remains a voter unless a node other than a witness can replace it. A
+ * node that does not vote also notifies the leader and waits for a heartbeat interval, because it may already be a
+ * voter without knowing it. The node leaves in any case when the timeout expires or when no other node can replace it.
  *
  * <p>Called from the node's loop only.
  */
@@ -62,7 +62,10 @@ public final class GracefulLeave implements MachinePart {
         this.startNanos = context.nanos();
     }
 
-    /** Returns how long a node waits at most. With the database in the quorum, it may have to succeed a lost leader first. */
+    /**
+     * Returns the timeout for a graceful leave. It is longer with the database in the quorum, because the node may
+     * first have to take over from a lost leader.
+     */
     public static Duration timeout(Optional<QuorumSetting> quorum) {
         return Duration.ofMillis(quorum.orElse(QuorumSetting.INSTANCES) == QuorumSetting.INSTANCES ? 1_500 : 3_000);
     }
@@ -76,7 +79,10 @@ public final class GracefulLeave implements MachinePart {
         context.member().beginLeaving();
     }
 
-    /** Only this process knows that it hung or was partitioned a moment ago, and was not restarted. */
+    /**
+     * Publishes an event if this ephemeral node has just recovered from a hang or partition, so that its stop does not
+     * look like a failed restart. Only this process knows that it was not restarted.
+     */
     private void reportSurvival() {
         Node self = context.setup().self();
         if (self.lifetime() != Lifetime.EPHEMERAL) {
@@ -128,8 +134,8 @@ public final class GracefulLeave implements MachinePart {
     }
 
     /**
-     * Returns whether this node can stop and remain a voter: it will return, no node can replace it, and either another node is the leader or no
-     * other node can become it.
+     * Returns true if this node can stop and remain a voter: it will return, no node can replace it, and either another
+     * node is the leader or no other node can become the leader.
      */
     private boolean remainsVoter() {
         Membership membership = context.raft().membership();
@@ -147,7 +153,9 @@ public final class GracefulLeave implements MachinePart {
                 && (context.isLeader() ? !othersVote : context.leader().isPresent());
     }
 
-    /** Returns whether no node stays, and any later one can continue with the database. */
+    /**
+     * Returns true if no other node keeps running, and any node that starts later can continue with the database alone.
+     */
     private boolean isLastNode() {
         RaftView raft = context.raft();
         boolean isLast = context.isLeader()
@@ -156,7 +164,10 @@ public final class GracefulLeave implements MachinePart {
         return isLast && raft.membership().isOpen() && raft.isSettled();
     }
 
-    /** The other voter could not continue alone before the database is back, and then needs no change of the voters. */
+    /**
+     * Returns true if the database is unreachable and at most one other node is online. Waiting is then pointless: the
+     * other voter cannot continue alone until the database is back, and then needs no membership change.
+     */
     private boolean isPairWithoutDatabase() {
         return !context.discovery().isReached()
                 && context.liveness().in(NodeState.ONLINE).size() < 2;
@@ -177,7 +188,7 @@ public final class GracefulLeave implements MachinePart {
         }
         if (context.raft().membership().usesDatabase()
                 || (voters.size() == 2 && context.member().tieBreaker().isReached())) {
-            return; // another node continues alone
+            return; // No quorum warning is needed, because another node can continue alone.
         }
         boolean endsQuorum = voters.contains(context.self()) && quorum.isReachable() && left <= voters.size() / 2;
         if (endsQuorum && !online.isEmpty()) {
@@ -189,7 +200,10 @@ public final class GracefulLeave implements MachinePart {
         }
     }
 
-    /** In a large cluster, only the nodes that this one has been talking to are notified. The others learn it from the log. */
+    /**
+     * Announces that this node has left. In a large cluster, only the leader and the recently contacted nodes are
+     * notified; the other nodes learn it from the log.
+     */
     private void announceLeft() {
         if (!context.topology().isLargeCluster()) {
             context.emit(new Effect.Broadcast(new Message.Left()));

@@ -57,7 +57,8 @@ public final class OwnRowUpdates {
             return;
         }
         nextAttemptNanos = context.nanos() + RETRY_NANOS;
-        // A recovery can bring back the row that this node has replaced.
+        // Ask to replace a node of the same name if this node has no row, because a recovery can bring back the row
+        // that it had replaced.
         boolean replaces = row.isEmpty() && context.setup().joinOptions().replace();
         CommandId id = submissions.newCommandId();
         pendingCommand = Optional.of(id);
@@ -71,12 +72,14 @@ public final class OwnRowUpdates {
                 CommandSubmissions.OWN_TIMEOUT_NANOS);
     }
 
-    /** Compares two entries. A voting preference set by an operator is not a difference. */
+    /**
+     * Returns true if the stored row matches this node's entry, ignoring a voting preference that an operator has set.
+     */
     private static boolean isSame(Node row, Node own) {
         return row.equals(row.votes().isOperators() ? own.withVotes(row.votes()) : own);
     }
 
-    /** Handles the outcome of this node's own command, if that was applied. */
+    /** Records the outcome if the applied entry is this node's pending update of its row. */
     public void applied(Applied applied) {
         if (pendingCommand.isEmpty()
                 || !applied.outcome().map(Outcome::commandId).equals(pendingCommand)) {
@@ -91,7 +94,8 @@ public final class OwnRowUpdates {
                 .ifPresent(message -> context.emit(new Effect.LogLine(
                         Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
         if (refusal.isPresent()) {
-            // Without a row this node cannot work, and its predecessor may be about to count as lost.
+            // Retry sooner if this node has no row: it cannot work without one, and its predecessor may be about to
+            // count as lost.
             nextAttemptNanos = context.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
         }
         context.changes().changedNow();

@@ -26,17 +26,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Excludes voters that have returned with an older copy of their data directory. They have forgotten their votes and acknowledgements, so they
- * could vote twice, or elect a leader that lacks entries they acknowledged.
+ * Excludes voters that have returned with an older copy of their data directory. They have forgotten their votes and
+ * acknowledgments, so they could vote twice, or elect a leader that lacks entries they acknowledged.
  *
- * <p>After a restart, a voter does not count for this node before it has reported the end of its log and the starts that it knows of. If it had
- * applied more before, or was started in a way that it does not know of, its data is outdated: its messages are ignored, and it is notified. This
- * node compares with what it received itself and with what leaders recorded in the log, committed or not: each start of a voter immediately, and
- * its progress at most two seconds later. Called from the node's loop only.
+ * <p>This node ignores a restarted voter until the voter has reported the end of its log and its incarnation history.
+ * The voter's data is outdated if it had applied more entries before the restart, or if its history lacks an
+ * incarnation that this node knows of. Its messages are then ignored, and it is notified.
+ *
+ * <p>This node compares the report with the facts that it has received itself, and with the records that leaders have
+ * written to the log, committed or not. Leaders record each startup of a voter immediately, and its progress at most
+ * two seconds later. Called from the node's loop only.
  */
 public final class StaleVoters implements MachinePart {
 
-    /** How long messages of a process that has ended may still arrive after those of its successor. */
+    /** How long messages from a process that has exited may still arrive after messages from its successor. */
     private static final long OVERTAKEN_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final long REPEAT_NANOS = Duration.ofMillis(500).toNanos();
@@ -48,7 +51,10 @@ public final class StaleVoters implements MachinePart {
     private final StatusPolling statusPolling;
     private final Map<NodeId, Evidence> evidence = BoundedMap.leastRecentlyUsed(NodeTableState.MAX_NODES);
 
-    /** What this node has received from another one, and when it last asked and notified it. */
+    /**
+     * The progress and incarnations that this node has received from another node, and when it last asked and notified
+     * that node.
+     */
     private static final class Evidence {
         private NodeProgress received = NodeProgress.NONE;
         private Optional<KnownStart> newestStart = Optional.empty();
@@ -57,7 +63,7 @@ public final class StaleVoters implements MachinePart {
         private OptionalLong reportedNanos = OptionalLong.empty();
     }
 
-    /** The newest known start of a node, and when this node learned of it. */
+    /** The newest known incarnation of a node, and when this node learned of it. */
     private record KnownStart(long incarnation, long nanos) {}
 
     public StaleVoters(MachineContext context, StatusPolling statusPolling, RecoveredState recovered) {
@@ -76,7 +82,7 @@ public final class StaleVoters implements MachinePart {
                 known.received = known.received.merge(new NodeProgress(it.incarnation(), it.applied()));
             }
         } catch (WireException e) {
-            // written by a newer version; this is handled when the entry is committed
+            // Skip an entry that a newer version wrote. The error is handled when the entry is committed.
         }
     }
 
@@ -85,7 +91,10 @@ public final class StaleVoters implements MachinePart {
         evidence.clear();
     }
 
-    /** Returns the progress of a node as reported to this one. A leader also counts acknowledged entries. */
+    /**
+     * Returns the progress that the given node has reported to this node. A leader also counts the entries that the
+     * node has acknowledged.
+     */
     public NodeProgress received(NodeId node) {
         NodeProgress said = of(node).received;
         long acknowledged = context.raft().position(node).orElse(0);
@@ -101,7 +110,7 @@ public final class StaleVoters implements MachinePart {
         return context.raft().membership().isVoter(node);
     }
 
-    /** Returns whether Raft messages of this node are accepted. */
+    /** Returns true if Raft messages from the given node are accepted. */
     public boolean mayVote(NodeId from, long incarnation) {
         if (!isVoter(from)) {
             return true;
@@ -116,7 +125,7 @@ public final class StaleVoters implements MachinePart {
         return !isUnverified;
     }
 
-    /** Asks a node for the starts that it knows of, which heartbeats do not contain. */
+    /** Asks a node for its incarnation history, which heartbeats do not contain. */
     private void askForStarts(NodeId node) {
         if (hasElapsed(of(node).askedNanos, ASK_INTERVAL_NANOS)) {
             of(node).askedNanos = OptionalLong.of(context.nanos());
@@ -128,7 +137,8 @@ public final class StaleVoters implements MachinePart {
     public boolean answered(NodeId from, long incarnation, Message.PingReply answer) {
         Optional<IncarnationHistory> starts = answer.number() < 0
                 ? Optional.of(answer.starts()
-                        .orElse(IncarnationHistory.of(incarnation))) // earlier versions report only their current start
+                        // earlier versions report only their current incarnation
+                        .orElse(IncarnationHistory.of(incarnation)))
                 : Optional.empty();
         return received(from, incarnation, starts, answer.facts());
     }
@@ -139,7 +149,8 @@ public final class StaleVoters implements MachinePart {
     }
 
     private boolean received(NodeId from, long incarnation, Optional<IncarnationHistory> starts, NodeFacts facts) {
-        NodeProgress before = NodeProgress.NONE; // a node that does not vote has made no promises
+        // Ignore the earlier progress of a non-voter, because it has no votes or acknowledgments to forget.
+        NodeProgress before = NodeProgress.NONE;
         if (isVoter(from)) {
             if (isStartUnknown(from, starts.orElse(IncarnationHistory.of(incarnation)))
                     || lacksEntries(from, incarnation, facts)) {
@@ -167,7 +178,10 @@ public final class StaleVoters implements MachinePart {
         return of(from).outdatedStart.equals(OptionalLong.of(incarnation));
     }
 
-    /** Returns whether a start of the node is known that is missing in its own history. */
+    /**
+     * Returns true if this node knows an incarnation of the sender that is missing from the sender's own history, and
+     * reports the outdated data.
+     */
     private boolean isStartUnknown(NodeId from, IncarnationHistory starts) {
         if (!starts.contradicts(received(from).incarnation())
                 && !starts.contradicts(context.state().progress(from).incarnation())) {
@@ -183,7 +197,10 @@ public final class StaleVoters implements MachinePart {
         return true;
     }
 
-    /** Returns whether messages of the previous process of a node may still arrive. The log can report its successor before they do. */
+    /**
+     * Returns true if messages from the previous process of a node may still arrive. The log can report the new process
+     * before those messages arrive.
+     */
     private boolean isJustStarted(NodeId from) {
         long now = context.nanos();
         long newest = lastKnown(from).incarnation();
@@ -195,7 +212,10 @@ public final class StaleVoters implements MachinePart {
         return now - known.nanos() <= OVERTAKEN_NANOS;
     }
 
-    /** Returns whether a restarted node lacks entries that it had applied before. Entries that it has fetched since do not make up for that. */
+    /**
+     * Returns true if a restarted node lacks entries that it had applied before. The node stays outdated even if it has
+     * fetched those entries since.
+     */
     private boolean lacksEntries(NodeId from, long incarnation, NodeFacts facts) {
         long applied = lastKnown(from).applied();
         boolean isShort = isRestarted(from, incarnation) && facts.last() < applied;

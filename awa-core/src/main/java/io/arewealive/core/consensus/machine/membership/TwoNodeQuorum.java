@@ -28,23 +28,28 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Allows one of two voters to continue without the other, but never both, by means of a record that a tie-breaker outside of the cluster stores.
+ * Allows one of two voters to continue without the other, but never both at once. A tie-breaker outside the cluster
+ * stores a record that says which node may do so.
  *
  * <ol>
- *   <li>While the record says <em>both</em>, every decision needs both disks. Whichever node remains therefore has everything that was decided.
- *   <li>A node that loses the other one writes its own name into the record, and decides alone once the tie-breaker has confirmed the write. The
- *       other one, isolated but alive, finds that name there and decides nothing. Just before, it writes <em>both</em> once more: a tie-breaker that
- *       hangs could otherwise apply the claim much later, when the other node is back and this one is lost.
- *   <li>When the other node is back and has nearly caught up, each decision needs both again. Once it has everything that was decided alone, the
- *       record is set to <em>both</em>. Only the node named in the record may do that: as the leader, or as a follower of the other one.
+ *   <li>While the record says <em>both</em>, every decision needs both disks. Whichever node remains therefore has
+ *       everything that was decided.
+ *   <li>A node that loses its peer claims the record by writing its own name into it, and decides alone once the
+ *       tie-breaker has confirmed the write. If the peer is alive but partitioned, it finds that name in the record and
+ *       decides nothing. Just before the claim, the node writes <em>both</em> once more, because a hanging tie-breaker
+ *       could otherwise apply the claim much later, when the peer is back and the claiming node is lost.
+ *   <li>When the peer is back and has nearly caught up, each decision needs both nodes again. Once the peer has
+ *       everything that was decided without it, the record is set to <em>both</em>. Only the node named in the record
+ *       may do that, either as the leader or as a follower of its peer.
  * </ol>
  *
- * <p>The right to decide alone results only from a confirmed write. It ends with the next attempted write, and when another node decides. Reading
- * its own name is not enough for a node: a write whose reply was lost may still be in transit, and only another write prevents it from taking
- * effect.
+ * <p>Only a confirmed write grants the permission to decide alone. The permission is revoked by the next attempted
+ * write, and when another node decides. It is not enough for a node to read its own name in the record: a write whose
+ * reply was lost may still be in transit, and only another write prevents it from taking effect.
  *
- * <p>The record also contains the last known start of each node, so that an older copy of a data directory cannot claim it. A record with a lower
- * number than one seen before comes from a backup: no node claims it, except the one that last decided alone. Called from the node's loop only.
+ * <p>The record also contains the last known incarnation of each node, so that an older copy of a data directory cannot
+ * claim it. If the record's number is lower than a number seen before, the record comes from a backup, and only the
+ * node that last decided alone may claim it. Called from the node's loop only.
  */
 public final class TwoNodeQuorum implements MachinePart {
 
@@ -55,7 +60,7 @@ public final class TwoNodeQuorum implements MachinePart {
     private static final long IDLE_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
-    /** How long a node waits after its start to hear from the other one. */
+    /** How long this node waits after startup to hear from the other voter before it considers that voter lost. */
     private static final long FIRST_HEARTBEAT_TIMEOUT_NANOS =
             Duration.ofSeconds(3).toNanos();
 
@@ -68,11 +73,11 @@ public final class TwoNodeQuorum implements MachinePart {
     private Optional<Request> pendingRequest = Optional.empty();
     private long lastRequest;
     private long lastReadNanos;
-    /** The number of a record whose write may still be in transit. */
+    /** The number of the last record that this node tried to write. That write may still be in transit. */
     private long unconfirmedNumber;
 
     private Optional<SoloRight> soloRight = Optional.empty();
-    /** Whether Raft currently uses the right to decide alone. */
+    /** Whether Raft is currently allowed to decide without the other voter. */
     private boolean decidesAlone;
 
     /** Whether the tie-breaker has confirmed a write in this step. */
@@ -84,7 +89,10 @@ public final class TwoNodeQuorum implements MachinePart {
     private long jointFromIndex;
     private Optional<String> problem = Optional.empty();
 
-    /** The right to decide without the other node. It is valid while Raft has received nothing from the log of another node since. */
+    /**
+     * The permission to decide without the other node. It is valid until Raft receives anything from the log of another
+     * node.
+     */
     private record SoloRight(NodeId other, long remoteUpdates) {}
 
     /** A request to the tie-breaker, and the value of {@link RaftView#remoteUpdates} when it was sent. */
@@ -138,7 +146,7 @@ public final class TwoNodeQuorum implements MachinePart {
     private void found(TieBreakerAnswer.Found found) {
         boolean isChanged = !found.record().equals(record);
         if (isChanged && soloRight.isPresent()) {
-            requireBoth(); // the record was restored from a backup or changed manually
+            requireBoth(); // Stop deciding alone, because the record was restored from a backup or changed manually.
             soloRight = Optional.empty();
         }
         record = found.record();
@@ -191,7 +199,8 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         if (!membership.equals(context.raft().membership())) {
             membership = context.raft().membership();
-            jointTerm = -1; // the other node needs this entry, too
+            // Recompute the index that the other node must reach, because it needs the membership entry, too.
+            jointTerm = -1;
             readSoon();
         }
         Optional<NodeId> other = other();
@@ -213,12 +222,16 @@ public final class TwoNodeQuorum implements MachinePart {
             return;
         }
         boolean isLost = other.filter(this::isLost).isPresent();
-        boolean isNewlyLost = isLost && !wasLost; // it may have changed the record shortly before
+        // When the other node has just been lost, read the record again, because that node may have changed it shortly
+        // before.
+        boolean isNewlyLost = isLost && !wasLost;
         wasLost = isLost;
         Optional<TieBreakerRecord> next = isRecordKnown ? other.flatMap(this::nextRecord) : Optional.empty();
         hasJustWritten = false;
         boolean needsWrite = next.isPresent() || (other.filter(this::isDoubtful).isPresent() && !isRecordOutdated());
-        if (isRecordKnown && !needsWrite) { // a tie-breaker that answers only reads is of no use
+        // Clear the problem only if no write is outstanding, because a tie-breaker that answers only reads is of no
+        // use.
+        if (isRecordKnown && !needsWrite) {
             problem = Optional.empty();
             reached(place);
         }
@@ -229,7 +242,10 @@ public final class TwoNodeQuorum implements MachinePart {
         }
     }
 
-    /** Returns the other voter if there are exactly two. During a change of voters, returns it if the record applies to one of the two sets. */
+    /**
+     * Returns the other voter if there are exactly two voters. During a membership change, the outgoing or incoming
+     * pair counts only if the record refers to that pair.
+     */
     private Optional<NodeId> other() {
         Membership current = context.raft().membership();
         Set<NodeId> incoming = current.rule() == QuorumRule.MAJORITY ? current.voters() : Set.of();
@@ -244,7 +260,7 @@ public final class TwoNodeQuorum implements MachinePart {
         return Optional.empty();
     }
 
-    /** Switches Raft between decisions by both nodes and by this one alone, as the state of the other node requires. */
+    /** Switches Raft between deciding with both nodes and deciding alone, depending on the state of the other node. */
     private void updateMode(NodeId other) {
         RaftView raft = context.raft();
         if (context.isLeader() && jointTerm != raft.term()) {
@@ -279,7 +295,8 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         boolean isMine = named.isPresent();
         if (isRecordOutdated() && decidedLast(other)) {
-            // Only the other node may correct the record, but it leaves one alone that names this node.
+            // The other node decided last, so only it may correct the outdated record. It does not touch a record that
+            // names this node, so hand such a record over to it.
             return isMine && isAvailable(other) ? Optional.of(nextRecord(other, Optional.of(other))) : Optional.empty();
         }
         boolean isDoubtful = isDoubtful(other);
@@ -292,14 +309,16 @@ public final class TwoNodeQuorum implements MachinePart {
             return Optional.empty();
         }
         boolean knowsMore =
-                isMine || isDoubtful || isRecordOutdated(); // than the leader, which then cannot correct the record
+                // True if this node knows more about the record than the other node, which then cannot correct the
+                // record even as the leader.
+                isMine || isDoubtful || isRecordOutdated();
         boolean mayEnd = !decidesAlone && isAvailable(other) && (hasEverything(other) || (follows(other) && knowsMore));
         TieBreakerRecord both = nextRecord(other, Optional.empty());
         boolean isSaid = record.filter(both::hasSameContent).isPresent() && !isRecordOutdated() && !isDoubtful;
         return mayEnd && !isSaid ? Optional.of(both) : Optional.empty();
     }
 
-    /** Returns whether a write of this node may still arrive. */
+    /** Returns true if an unconfirmed write by this node may still reach the tie-breaker. */
     private boolean isDoubtful(NodeId other) {
         return record.filter(it -> isAbout(it, other) && it.number() < unconfirmedNumber)
                 .isPresent();
@@ -376,7 +395,10 @@ public final class TwoNodeQuorum implements MachinePart {
                         <= context.tuning().raft().promoteWithin();
     }
 
-    /** Returns whether the other node has everything on disk that may have been decided without it, and is needed for all decisions since. */
+    /**
+     * Returns true if the other node has on disk everything that may have been decided without it, and has been
+     * required for all later decisions.
+     */
     private boolean hasEverything(NodeId other) {
         return context.isLeader()
                 && jointTerm == context.raft().term()
@@ -491,7 +513,10 @@ public final class TwoNodeQuorum implements MachinePart {
         return new Problem(code, severity, "witness", message, remedy);
     }
 
-    /** Returns whether the record contains a start of this node that its data directory does not know. */
+    /**
+     * Returns true if the record contains an incarnation of this node that its data directory does not know, so the
+     * directory is an older copy.
+     */
     private boolean isOutdatedCopy() {
         return record.map(it -> it.starts().getOrDefault(context.self(), 0L))
                 .filter(context.setup().starts()::contradicts)
@@ -507,8 +532,8 @@ public final class TwoNodeQuorum implements MachinePart {
     }
 
     /**
-     * Returns when to read the record next: rarely while nothing has to change, only to report an unreachable tie-breaker in advance; often
-     * otherwise.
+     * Returns when to read the record next. While the record needs no change, it is read rarely, only to report an
+     * unreachable tie-breaker in advance. Otherwise it is read often.
      */
     private long nextReadNanos() {
         boolean isAsWanted = other().map(other -> soloRight.isPresent()

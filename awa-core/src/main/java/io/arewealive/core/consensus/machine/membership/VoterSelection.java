@@ -23,27 +23,30 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * Selects the voters, on the leader. If majorities decide: an odd number of nodes up to the maximum, as many as have caught up; or two nodes with a tie-breaker outside
- * of the cluster ({@link TwoNodeQuorum}).
+ * Selects the voters on the leader. With a majority quorum, the voters are an odd number of nodes that have caught up,
+ * up to the configured maximum, or two nodes with a tie-breaker outside the cluster ({@link TwoNodeQuorum}).
  *
  * <ul>
- *   <li>One voter becomes three when two more nodes have caught up. It does not become two, since the loss of either would stop the cluster,
- *       unless both reach a tie-breaker. They remain two as long as both have one configured, whether they reach it or not, and until a third
- *       node has caught up. If one of the two is away then, the third node takes its place.
- *   <li>A voter that is about to stop is replaced by a full node that has caught up. If there is none, a permanent node remains a voter, since it
- *       will return: any majority of those who voted can continue, in whatever order they were stopped.
- *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of voters then shrinks to the
- *       next odd number.
- *   <li>A voter that has been away or unable to write its log for a minute is replaced if possible, an ephemeral one after five seconds.
- *       Otherwise, the number of voters does not shrink.
- *   <li>Nodes added as voters by an operator are selected first. If there is no free place, they replace voters that were not added by an
- *       operator.
- *   <li>A witness votes only while there are too few other nodes. It lets a cluster of two nodes survive the loss of either, and is replaced by a
- *       third node that has caught up.
- *   <li>Voters are spread over the zones as evenly as the operator's choices allow. For that, a witness keeps its vote beside a third node.
+ *   <li>One voter becomes three when two more nodes have caught up. One voter becomes two only if both reach a
+ *       tie-breaker, because the loss of either would otherwise stop the cluster. The pair remains as long as both have
+ *       a tie-breaker configured, reachable or not, and until a third node has caught up. If one of the two is offline
+ *       at that time, the third node takes its place.
+ *   <li>A voter that is about to stop is replaced by a node that has caught up and is not a witness. If there is none,
+ *       a permanent node remains a voter, because it will return. Any majority of the voters can then continue, in
+ *       whatever order they were stopped.
+ *   <li>An ephemeral node that stops, and a node whose table entry was deleted, always lose their vote. The number of
+ *       voters then shrinks to the next odd number.
+ *   <li>A voter that has been offline or unable to write its log for a minute is replaced if possible; an ephemeral
+ *       voter after five seconds. Without a replacement, the number of voters does not shrink.
+ *   <li>Nodes that an operator has added as voters are selected first. If the maximum is reached, they replace voters
+ *       that no operator has added.
+ *   <li>A witness votes only while there are too few other nodes. It lets a cluster of two nodes survive the loss of
+ *       either, and is replaced by a third node that has caught up.
+ *   <li>Voters are spread over the zones as evenly as the operator's choices allow. To achieve that, a witness may keep
+ *       its vote although a third node is available.
  * </ul>
  *
- * Called from the node's loop only.
+ * <p>Called from the node's loop only.
  */
 final class VoterSelection {
 
@@ -59,7 +62,7 @@ final class VoterSelection {
     }
 
     /**
-     * Returns the voters that there should be; empty if they are the current ones.
+     * Returns the membership to change to; empty if the current membership should stay.
      *
      * @param lagAllowed how many entries a new voter may be behind the end of the log
      */
@@ -76,7 +79,8 @@ final class VoterSelection {
         if (!current.usesDatabase() && !canChangeOver) {
             return selectMajority(candidates, leaving, max).map(Membership::of);
         }
-        // Without the database, a single voter would stop all writes, even if the others return.
+        // Switch to the rule under which the database alone decides only if the database has the log and is not late.
+        // Otherwise all writes would stop, even if the other voters return.
         return Optional.of(selectWithDatabase(setting, candidates, leaving, max))
                 .filter(next -> raft.isSettled() && !next.voters().isEmpty() && !next.equals(current))
                 .filter(next -> !next.isOpen()
@@ -85,8 +89,9 @@ final class VoterSelection {
     }
 
     /**
-     * With the database, all nodes that work vote, up to the maximum. A silent voter is removed soon, because only all voters together can
-     * continue without the database. A leader that stops lets the database alone decide, since its successors may be stopping, too.
+     * Selects the voters when the database is part of the quorum. All working nodes vote, up to the maximum. A silent
+     * voter is removed quickly, because without the database only all voters together can continue. A leader that is
+     * stopping lets the database alone decide, because its successors may be stopping, too.
      */
     private Membership selectWithDatabase(
             QuorumSetting setting, List<NodeId> candidates, Set<NodeId> leaving, int max) {
@@ -127,8 +132,8 @@ final class VoterSelection {
         RaftView raft = context.raft();
         Set<NodeId> now = raft.membership().voters();
         if (now.size() == 2 && !awaySince.isEmpty() && !candidates.isEmpty()) {
-            // The absent node goes first. In a single change, the new one could get the longer log, with which neither
-            // can be elected.
+            // Remove the absent voter first, and add the candidate in a later change. In a single change, the new voter
+            // could get the longer log, and then neither node could be elected.
             return raft.isAlone() ? Optional.of(Set.of(context.self())) : Optional.empty();
         }
         List<NodeId> usable = withWorkingVoters(candidates, leaving);
@@ -166,7 +171,10 @@ final class VoterSelection {
         return wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : Optional.of(wanted);
     }
 
-    /** To become a pair, both nodes must work and reach the same tie-breaker; to remain one, it is enough that both have one configured. */
+    /**
+     * Returns true if a node can be one of two voters with a tie-breaker. To become a pair, both nodes must work and
+     * reach the same tie-breaker. To remain a pair, it is enough that both have a tie-breaker configured.
+     */
     private boolean fitsPair(NodeId id, boolean isPair, Set<NodeId> leaving) {
         TieBreakerPlace place = context.tieBreakerOf(id);
         return !isWitness(id)
@@ -206,7 +214,10 @@ final class VoterSelection {
         return usable;
     }
 
-    /** Moves votes from the zones with most of them to those with at least two fewer. Nodes without a zone count as one zone, which gains none. */
+    /**
+     * Spreads the voters over the zones, by moving votes from the zones with the most voters to zones with at least two
+     * fewer. Nodes without a zone count as one zone, which never gains a vote.
+     */
     private void spread(Set<NodeId> wanted, List<NodeId> usable) {
         ToLongFunction<NodeId> votesInZone = id -> wanted.stream()
                 .map(context::zoneOf)

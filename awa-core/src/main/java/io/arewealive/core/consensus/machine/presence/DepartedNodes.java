@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds nodes that have left the cluster and closed their connection, but are still in the network view because their last message to JGroups was
- * lost. The failure detector never reports them, and a view whose coordinator is gone admits no new node. Called from the node's loop only.
+ * Finds nodes that have left the cluster and closed their connection, but are still in the network view because their
+ * last JGroups message was lost. They must be removed from the view: the failure detector never reports them, and a
+ * view whose coordinator is gone admits no new node. Called from the node's loop only.
  */
 final class DepartedNodes {
 
@@ -20,7 +21,10 @@ final class DepartedNodes {
         incarnations.put(node, incarnation);
     }
 
-    /** Handles any other message. Returns whether the result of {@link #all} has changed. */
+    /**
+     * Forgets the departure of a node if a message comes from a different incarnation of it. Returns true if the result
+     * of {@link #all} has changed.
+     */
     boolean received(NodeId node, long incarnation) {
         Long departed = incarnations.get(node);
         if (departed == null || departed == incarnation) {
@@ -30,12 +34,12 @@ final class DepartedNodes {
         return disconnected.remove(node);
     }
 
-    /** Returns whether the result of {@link #all} has changed. */
+    /** Records that the connection to a node has closed. Returns true if the result of {@link #all} has changed. */
     boolean connectionClosed(NodeId node) {
         return incarnations.containsKey(node) && disconnected.add(node);
     }
 
-    /** Returns whether the result of {@link #all} has changed. */
+    /** Forgets the nodes that are no longer in the view. Returns true if the result of {@link #all} has changed. */
     boolean viewChanged(Set<NodeId> view) {
         incarnations.keySet().retainAll(view);
         return disconnected.retainAll(view);

@@ -9,12 +9,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Selects the distant nodes whose latency and clock offset are measured next, one at a time. Called from the node's loop only. */
+/**
+ * Selects the distant node whose latency and clock offset are measured next. In a large cluster, distant nodes are the
+ * online nodes that this node does not monitor. Called from the node's loop only.
+ */
 final class DistantMeasurements {
 
     private static final long INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** Without a view, each measurement needs a new connection. */
+    /** The longer interval for a cluster without a JGroups view, where each measurement needs a new connection. */
     private static final long INTERVAL_WITHOUT_VIEW_NANOS =
             Duration.ofMinutes(1).toNanos();
 
@@ -28,7 +31,10 @@ final class DistantMeasurements {
         this.lastNanos = context.nanos();
     }
 
-    /** Returns the nodes to measure now. One whose clock is a problem has an additional turn, so that the problem ends soon after its cause. */
+    /**
+     * Returns the nodes to measure now. Nodes with an excessive clock offset get additional turns, so that the problem
+     * is resolved soon after the clock is corrected.
+     */
     List<NodeId> takeTurn() {
         long interval = context.topology().isViewSuspended() ? INTERVAL_WITHOUT_VIEW_NANOS : INTERVAL_NANOS;
         if (!context.topology().isLargeCluster() || context.nanos() - lastNanos < interval) {
@@ -42,7 +48,10 @@ final class DistantMeasurements {
                 .toList();
     }
 
-    /** The order begins after this node, so that nodes which have started together do not all ask the same one. */
+    /**
+     * Returns the online nodes that this node does not monitor. The list begins after this node's id, so that nodes
+     * that started together do not all ask the same node.
+     */
     private List<NodeId> distantNodes() {
         return context.liveness().in(NodeState.ONLINE).stream()
                 .filter(node -> !context.liveness().isMonitored(node))

@@ -45,14 +45,16 @@ final class HeartbeatTiming {
         if (!isObserverOfLargeCluster(node)) {
             return 0;
         }
-        // A whole interval would leave too little of a second to tell all nodes of a hang, with the default profile.
+        // Allow only three quarters of the extra heartbeat interval. With the default profile, a whole interval would
+        // leave too little time to tell all nodes of a hang within a second.
         long forInterval = beatNanos() * 3 / 4;
         return context.raft().quorum() ? Math.max(forInterval, forPauses(facts)) : forInterval;
     }
 
     /**
-     * A false alarm costs all nodes an event. A JVM that loads its classes and replays the log on a busy host is silent for seconds, and one that has
-     * just paused is likely to pause again.
+     * Returns the extra silence allowed for a node that is starting or has recently paused, to avoid a false alarm that
+     * costs every node an event. A JVM that loads its classes and replays the log on a busy host is silent for seconds,
+     * and a JVM that has just paused is likely to pause again.
      */
     private long forPauses(NodeFacts facts) {
         long most =

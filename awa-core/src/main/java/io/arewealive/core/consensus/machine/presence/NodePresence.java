@@ -38,7 +38,10 @@ import java.util.function.Consumer;
  * node's heartbeats. Called from the node's loop only.
  */
 public final class NodePresence implements MachinePart {
-    /** After this time the connection to a lost node is closed, because TCP would try it again only seconds after a partition has ended. */
+    /**
+     * In a large cluster, the connection to a node that has been offline for this long is closed, because TCP would
+     * retry it only seconds after a partition has healed.
+     */
     private static final long LASTING_LOSS_MILLIS = 2_000;
 
     private static final long CATCH_UP_REPEAT_NANOS = Duration.ofSeconds(2).toNanos();
@@ -46,7 +49,7 @@ public final class NodePresence implements MachinePart {
     private final MachineContext context;
     private final StatusPolling statusPolling;
 
-    /** Lets the leader reconsider its failure decisions. */
+    /** Called when the state of a node changes, so that the leader reconsiders its failure decisions. */
     private final Runnable onEvidence;
 
     private final HeartbeatTiming timing;
@@ -58,7 +61,10 @@ public final class NodePresence implements MachinePart {
     private long transitionCount;
     private long membershipChangeCount;
 
-    /** The nodes that were heard last while this one was not up to date. It has connections to them, but may not have their rows yet. */
+    /**
+     * The latest nodes that contacted this node while it was not up to date. This node has connections to them, but its
+     * node table may not list them yet.
+     */
     private final Set<NodeId> contacts = BoundedMap.set(Ring.MAX_SMALL_CLUSTER);
 
     private Set<NodeId> reportedLost = Set.of();
@@ -99,12 +105,17 @@ public final class NodePresence implements MachinePart {
         return membershipChangeCount;
     }
 
-    /** Returns whether the state of a node has changed here while there was no quorum to confirm that. */
+    /**
+     * Returns true if this node has observed a state change of the given node while there was no quorum to confirm it.
+     */
     public boolean hasChangedWithoutQuorum(NodeId node) {
         return changedWithoutQuorum.contains(node);
     }
 
-    /** Returns since when this node has had a quorum without interruption, by the wall clock; the largest value if it has none. */
+    /**
+     * Returns the wall-clock time since which this node has had a quorum without interruption; {@code Long.MAX_VALUE}
+     * if it has no quorum.
+     */
     public long quorumSinceMillis() {
         return quorumSinceMillis;
     }
@@ -161,8 +172,9 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * A member without a view has answered the search of this node. If the row of this node has been deleted, no member contacts it. It waits
-     * after its start, because a copy of a running node has to be rejected first.
+     * Pings a cluster member outside the view that has answered this node's search, if this node has no quorum. No
+     * member would contact this node on its own if this node's row has been deleted. No ping is sent shortly after
+     * startup, because a copy of a running node has to be rejected first.
      */
     public void memberReached(NodeId member) {
         if (!context.raft().quorum() && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS) {
@@ -170,7 +182,7 @@ public final class NodePresence implements MachinePart {
         }
     }
 
-    /** Adds nodes from which this one may pull as long as it knows no others. */
+    /** Adds nodes from which this node may pull the log as long as it knows no other sources. */
     public void addContacts(List<NodeId> nodes) {
         if (contacts.addAll(nodes)) {
             reportReachable();
@@ -178,8 +190,8 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns when a message arrived, which may be before this step. The waiting time is limited to a heartbeat interval: a longer one means that
-     * this node itself was late.
+     * Returns when a message arrived, which may be before this step. The time is backdated by at most one heartbeat
+     * interval, because a longer wait means that this node itself was late.
      */
     private Now arrivalTime(Input.Received in) {
         long interval = timing.intervalNanos();
@@ -187,7 +199,10 @@ public final class NodePresence implements MachinePart {
         return new Now(context.nanos() - waited, context.wallMillis() - waited / 1_000_000);
     }
 
-    /** Handles facts that a node reports about itself. Those of the leader also determine how far this node has to catch up. */
+    /**
+     * Handles facts that a node reports about itself. The leader's facts also determine the log index that this node
+     * must reach to be caught up.
+     */
     public void factsReceived(NodeId from, NodeFacts facts) {
         if (context.state().table().find(from).isPresent()) {
 
@@ -202,9 +217,10 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Determines whether this node has caught up: it must have applied what the leader had in its log. Any of that may have been acknowledged,
-     * including entries that a new leader found there and has not applied itself. Raft messages to voters do not contain this position, so a
-     * newly known leader is asked for it at once, and again in case the reply is lost.
+     * Determines whether this node has caught up, which requires it to apply everything that the leader had in its log.
+     * Any of those entries may have been acknowledged, including entries that a new leader inherited and has not
+     * applied itself. Raft messages to voters do not contain the leader's last index, so this node asks a newly known
+     * leader for it at once, and asks again in case the reply is lost.
      */
     public void updateCaughtUp() {
         if (context.raft().quorum()) {
@@ -240,8 +256,9 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Handles a closed connection. This is only a hint: Raft is notified immediately, and the node is probed to find out whether its process has
-     * ended. A distant node is left to its neighbours and the leader, unless this node may pull from it.
+     * Handles a closed connection, which is only a hint of a failure. Raft is notified immediately, and the node is
+     * probed to find out whether its process has exited. A node that this node does not monitor is left to its
+     * neighbors and the leader, unless this node may pull the log from it.
      */
     public void connectionClosed(NodeId node) {
         if (departedNodes.connectionClosed(node)) {
@@ -281,7 +298,10 @@ public final class NodePresence implements MachinePart {
         observationListener.accept(transition);
     }
 
-    /** Handles a state change that other nodes have observed. Many may arrive together, so {@link #reportChanges} must follow. */
+    /**
+     * Handles a state change that other nodes have observed. Many changes may arrive together, so call {@link
+     * #reportChanges} after the last one.
+     */
     public void stateReported(Transition transition) {
         record(transition);
 
@@ -339,9 +359,10 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns whether to remove a node from the view. In a large cluster that is done only for certain or lasting losses: the return of a node
-     * takes a merge of views, whose load makes further nodes late on a busy machine. Most nodes there have no connection to a node that has left,
-     * and so cannot wait for its end.
+     * Returns true if a node must be removed from the network view. In a large cluster, only certain or lasting losses
+     * count, because the return of a node requires a view merge, whose load delays further nodes on a busy machine. A
+     * node that has left a large cluster counts at once, because most nodes have no connection to it and so cannot wait
+     * for that connection to close.
      */
     private boolean isLost(Peer peer) {
         if (!context.topology().isLargeCluster()) {
@@ -373,7 +394,10 @@ public final class NodePresence implements MachinePart {
                 .isPresent();
     }
 
-    /** Selects the nodes of the view, and the running ones outside it: a node may have joined the cluster before the view. */
+    /**
+     * Selects the heartbeat receivers for a small cluster: the nodes in the network view, and the running nodes outside
+     * it. A node may join the cluster before it joins the view.
+     */
     private void updateReceivers() {
         Set<NodeId> receivers = new LinkedHashSet<>(context.topology().otherNodes());
         for (Peer peer : context.liveness().monitoredPeers()) {
@@ -384,7 +408,10 @@ public final class NodePresence implements MachinePart {
         context.topology().runningNodesFound(receivers);
     }
 
-    /** Reports to Raft from which nodes an observer may pull: the online ones among the voters and the monitored nodes. */
+    /**
+     * Reports to Raft the nodes from which an observer may pull the log: the voters and monitored nodes that are
+     * online.
+     */
     public void reportReachable() {
         updateReceivers();
         Set<NodeId> online = new HashSet<>(context.raft().membership().voters());
@@ -393,7 +420,8 @@ public final class NodePresence implements MachinePart {
         if (online.isEmpty()) {
             online.addAll(sourcesWithoutTable());
         }
-        // The voters may be outdated, too, and a node without a row has no neighbours that would be monitored.
+        // Also offer recent contacts as sources, because the known voters may be outdated, and a node without a row has
+        // no neighbors to monitor.
         contacts.stream()
                 .filter(node -> isUnlisted(node) || (!context.isInTable() && isHealthy(node)))
                 .forEach(online::add);
@@ -404,8 +432,9 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns whom to pull from while no node of the table is online. The view alone is not enough: a large one would cost many connections, and a
-     * small one may consist of nodes that have no log either, beside a cluster whose view is suspended.
+     * Returns the nodes from which to pull the log while no node in the node table is online. Recent contacts are
+     * preferred to the network view: a large view would cost many connections, and a small view may consist of nodes
+     * that have no log either, next to a cluster whose view is suspended.
      */
     private Set<NodeId> sourcesWithoutTable() {
         Set<NodeId> sources = new HashSet<>(context.member().isCaughtUp() ? List.of() : contacts);
@@ -426,7 +455,9 @@ public final class NodePresence implements MachinePart {
                 monitored.put(node.id(), isExpectedBack);
                 addresses.add(node.address());
             } else if (!node.address().equals(context.setup().self().address())) {
-                addresses.add(node.address()); // if this data directory is a copy, the original node may be there
+                // Also contact this node's recorded address: if this data directory is a copy, the original node may be
+                // there.
+                addresses.add(node.address());
             }
         }
         if (monitored.isEmpty()) {
@@ -442,7 +473,8 @@ public final class NodePresence implements MachinePart {
         suspectedNodes.stream()
                 .filter(node -> !monitored.containsKey(node))
                 .toList()
-                .forEach(this::clearSuspicion); // a deleted node may return with the same id
+                // Clear the suspicion of deleted nodes, because they may return with the same id.
+                .forEach(this::clearSuspicion);
         addresses.addAll(context.discovery().addresses());
         if (!context.discovery().awaitsAddresses()) {
             context.emit(new Effect.SetPeers(addresses.stream().distinct().toList()));
@@ -450,8 +482,8 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Sends a heartbeat to nodes that have received nothing from this node for most of a heartbeat interval. This node is awake anyway,
-     * and its other messages serve as heartbeats.
+     * Sends a heartbeat to the nodes that have received nothing from this node for most of a heartbeat interval.
+     * Sending slightly early saves a wake-up. Other messages from this node also serve as heartbeats.
      */
     public void sendHeartbeats() {
         if (!maySendHeartbeats()) {
@@ -471,7 +503,10 @@ public final class NodePresence implements MachinePart {
         sendsHeartbeatsToAll = false;
     }
 
-    /** Returns whether all present nodes are known to be healthy. Their next heartbeats then contain nothing urgent. */
+    /**
+     * Returns true if all heartbeat receivers are known to be healthy. Their next heartbeats then contain nothing
+     * urgent.
+     */
     public boolean areAllHealthy() {
         for (NodeId node : context.topology().heartbeatReceivers()) {
             if (!isHealthy(node)) {

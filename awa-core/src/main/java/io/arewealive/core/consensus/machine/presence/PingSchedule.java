@@ -7,13 +7,16 @@ import io.arewealive.status.NodeState;
 import java.util.Optional;
 
 /**
- * Decides whether the periodic pings are sent. Mostly they only refresh what the status shows of other nodes, so most are omitted while
- * nothing changes: each one wakes both nodes. Called from the node's loop only.
+ * Decides whether the periodic pings are sent. They mostly just refresh the status of other nodes, and each ping wakes
+ * both nodes, so most pings are skipped while nothing changes. Called from the node's loop only.
  */
 final class PingSchedule {
 
     private static final long IDLE_INTERVAL_MILLIS = 10_000;
-    /** If the wall clock has moved by more than this against the monotonic one, the measured offsets are outdated. */
+    /**
+     * If the wall clock has jumped by more than this relative to the monotonic clock, the measured clock offsets are
+     * outdated.
+     */
     private static final long MAX_CLOCK_STEP_MILLIS = 100;
 
     private final MachineContext context;
@@ -24,12 +27,15 @@ final class PingSchedule {
         this.context = context;
     }
 
-    /** Returns whether the facts of this node have changed since the last pings. Raft messages do not contain them. */
+    /**
+     * Returns true if this node's facts have changed since the last pings. They then have to be sent, because Raft
+     * messages do not contain them.
+     */
     boolean hasNews(NodeFacts own) {
         return last.filter(own::differsFrom).isPresent();
     }
 
-    /** Returns whether to ping now, and records that if so. */
+    /** Returns true if the pings are due, and then records them as sent. */
     boolean takeTurn(NodeFacts own) {
         boolean isNeeded = context.topology().isLargeCluster() ? isNeededByNeighbours(own) : isNeededForStatus(own);
         if (isNeeded) {
@@ -38,7 +44,10 @@ final class PingSchedule {
         return isNeeded;
     }
 
-    /** Pings request the heartbeats of a node that does not regard this one as its neighbour. */
+    /**
+     * Returns true if pings are needed in a large cluster: while the neighbors have not settled, and otherwise once per
+     * idle interval. A ping requests heartbeats from a node that does not regard this node as its neighbor.
+     */
     private boolean isNeededByNeighbours(NodeFacts own) {
         return !context.topology().hasSettledNeighbours()
                 || last.filter(former -> own.uptimeMillis() - former.uptimeMillis() < IDLE_INTERVAL_MILLIS)

@@ -23,20 +23,26 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Requests the status of other nodes: of all nodes for a client that wants the cluster status, of single nodes whose
- * state is in doubt, and {@linkplain PingSchedule periodically} of the monitored nodes and {@linkplain DistantMeasurements rarely} of the others, so
- * that latency and clock offset are available.
- * Called from the node's loop only.
+ * Requests the status of other nodes with pings. All nodes are asked when a client wants the cluster status, and a
+ * single node is asked when its state is in doubt. To measure latency and clock offset, the monitored nodes are also
+ * asked {@linkplain PingSchedule periodically}, and the other nodes {@linkplain DistantMeasurements rarely}. Called
+ * from the node's loop only.
  */
 public final class StatusPolling implements MachinePart {
 
     public static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
 
-    /** If all nodes of a large cluster are monitored, this many are asked at a time, in turn. */
+    /**
+     * The number of nodes that are pinged per round if this node monitors all nodes although there are many. The nodes
+     * take turns.
+     */
     private static final int MAX_PROBES = 16;
 
-    /** With more nodes, a client's request goes only to the monitored nodes and the voters, because each needs a connection. */
+    /**
+     * With more nodes than this, a client's status request goes only to the monitored nodes and the voters, because
+     * each request needs a connection.
+     */
     private static final int MAX_ASKED_FOR_STATUS = 25;
 
     private static final long TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
@@ -94,7 +100,7 @@ public final class StatusPolling implements MachinePart {
         ask(node, ++lastRequest);
     }
 
-    /** Requests the status of a node together with the starts that it knows of. */
+    /** Requests the status of a node together with its incarnation history. */
     public void askForStarts(NodeId node) {
         ask(node, - ++lastRequest);
     }
@@ -129,7 +135,7 @@ public final class StatusPolling implements MachinePart {
         rounds.forEach(round -> round.awaited().remove(from));
     }
 
-    /** Ends the requests that are complete or have timed out, and returns their tokens. */
+    /** Removes the status requests that are complete or have timed out, and returns their tokens. */
     public List<Long> finished(Consumer<Transition> transitions) {
         List<Long> done = new ArrayList<>();
         rounds.removeIf(round -> {
@@ -156,7 +162,10 @@ public final class StatusPolling implements MachinePart {
         return round.deadlineNanos() + TIMEOUT_NANOS - now <= 0;
     }
 
-    /** Declares nodes unreachable that did not reply, if the request lasted at least as long as their detection currently takes. */
+    /**
+     * Declares the nodes that did not reply unreachable, if the request has lasted at least as long as failure
+     * detection currently takes.
+     */
     private void markUnreachable(Round round, Consumer<Transition> transitions) {
         long elapsed = context.nanos() - round.beginNanos();
         if (elapsed
@@ -194,7 +203,11 @@ public final class StatusPolling implements MachinePart {
         distant.takeTurn().forEach(node -> ask(node, Message.Ping.FIRST_MEASUREMENT + ++lastRequest));
     }
 
-    /** After a partition, two followers would otherwise meet only when their views have merged, which may take several attempts. */
+    /**
+     * Pings the nodes outside the view that this node observes as offline, although the log says that they are online.
+     * After a partition, two followers would otherwise meet only when their views have merged, which may take several
+     * attempts.
+     */
     private void askReturnedNodes() {
         if (context.raft().quorum() && !context.topology().isLargeCluster()) {
             context.lostOnlyHere().stream()
@@ -203,7 +216,10 @@ public final class StatusPolling implements MachinePart {
         }
     }
 
-    /** The members of a large cluster send nothing to a node whose row has been deleted, unless it asks. */
+    /**
+     * Pings silent members of the view, one at a time, while this node has no quorum. If this node's row has been
+     * deleted, the members of a large cluster send it nothing unless it asks.
+     */
     private void searchView() {
         if (context.member().inCluster()
                 && !context.raft().quorum()

@@ -1,4 +1,4 @@
-/** Heartbeats and pings, and what this node concludes from them. */
+/** Sends heartbeats and pings, and tracks the state of other nodes from their messages. */
 @NullMarked
 package io.arewealive.core.consensus.machine.presence;
 

@@ -20,12 +20,12 @@ import java.util.Optional;
 /**
  * Copies the replicated state to the database, one batch at a time.
  *
- * <p>Writing to the database is by far the most expensive part of a change. Each batch is therefore delayed slightly to collect more changes, and
- * replies to clients come first. This class only remembers how far the database is and takes what is missing from the state; if the state no
- * longer has it, the database is rebuilt.
+ * <p>Writing to the database is by far the most expensive part of a change. Each batch is therefore delayed slightly to
+ * collect more changes, and replies to clients come first. This class only remembers the position of the database, and
+ * reads the missing changes from the replicated state. If the state no longer has them, the database is rebuilt.
  *
- * <p>While a node that has started is catching up, the database waits for at most 10 s: writing would take half of the processor time from
- * catching up, and the data would soon be outdated.
+ * <p>While a node is catching up after startup, writes are postponed for at most 10 s, because they would take half of
+ * the CPU time from catching up, and the data would soon be outdated.
  *
  * <p>Called from the node's loop only.
  */
@@ -34,12 +34,18 @@ public final class DatabaseUpdates implements MachinePart {
     private static final int ALL = Integer.MAX_VALUE;
     private static final long BATCH_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** In a large cluster, each step of a rolling update would otherwise cost every node several transactions. */
+    /**
+     * The longer batch delay for a large cluster, where each step of a rolling update would otherwise cost every node
+     * several transactions.
+     */
     private static final long LARGE_CLUSTER_DELAY_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final long RETRY_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long CATCH_UP_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
-    /** Exceeds the duration of any request to a working database, even the verification of a large one. */
+    /**
+     * The time after which an unanswered request counts as a hang. It exceeds any request to a working database, even
+     * the verification of a large one.
+     */
     private static final Duration HANG_TIMEOUT = Duration.ofSeconds(60);
 
     private final MachineContext context;
@@ -80,7 +86,7 @@ public final class DatabaseUpdates implements MachinePart {
         return stored.map(Input.Stored::lastApplied).orElse(0L);
     }
 
-    /** A new epoch has begun, which may not contain what the database holds. */
+    /** Schedules a rebuild of the database, because the new epoch may lack changes that the database holds. */
     @Override
     public void resetForEpoch() {
         discardsResult = busy;
@@ -270,7 +276,7 @@ public final class DatabaseUpdates implements MachinePart {
         request(new Effect.RebuildStore(image, context.state().events().lastNumber()));
     }
 
-    /** The state was replaced by a snapshot, so the database may have to be rebuilt. */
+    /** Checks whether the database has to be rebuilt, after a snapshot has replaced the replicated state. */
     void restored() {
         rebuild = opened && !isPrefix();
     }
@@ -278,7 +284,8 @@ public final class DatabaseUpdates implements MachinePart {
     @Override
     public long deadlineNanos() {
         if (isRequestPending()) {
-            return Long.MAX_VALUE; // a hang need not be detected promptly: the node wakes up every second
+            // Set no deadline for detecting a hang, because the node wakes up every second anyway.
+            return Long.MAX_VALUE;
         }
         if (isCatchingUp()) {
             return catchUpDeadlineNanos;
