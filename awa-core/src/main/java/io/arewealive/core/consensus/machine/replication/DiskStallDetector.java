@@ -4,10 +4,16 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.step.DiskState;
 import java.time.Duration;
 
-/** Detects a disk that hangs: one with pending writes that completes none and reports no error. Pauses of this process do not count. */
+/**
+ * Detects a hanging disk, which has pending writes but neither completes them nor reports an error. Pauses of this
+ * process do not count toward the timeout.
+ */
 final class DiskStallDetector {
 
-    /** Exceeds the duration of any write to a working disk, however busy it is. */
+    /**
+     * The time without a completed write after which the disk counts as hanging. It exceeds any write to a working
+     * disk, however busy.
+     */
     static final Duration HANG_TIMEOUT = Duration.ofSeconds(10);
 
     private final MachineContext context;
@@ -26,7 +32,7 @@ final class DiskStallDetector {
         completed = 0;
     }
 
-    /** A write was submitted. */
+    /** Records that a write was submitted to the disk. */
     void submitted(long sequence) {
         if (submitted == completed) {
             sinceNanos = context.clock().activeNanos();
@@ -34,7 +40,10 @@ final class DiskStallDetector {
         submitted = sequence;
     }
 
-    /** All writes up to this one have completed. Returns whether the disk was considered hanging until now. */
+    /**
+     * Records that all writes up to this sequence number have completed. Returns true if the disk counted as hanging
+     * until now.
+     */
     boolean completed(long sequence) {
         completed = sequence;
         sinceNanos = context.clock().activeNanos();
@@ -43,13 +52,13 @@ final class DiskStallDetector {
         return wasHanging;
     }
 
-    /** The log writer has reported the state of the disk itself. */
+    /** Restarts the detection, because the log writer has reported the state of the disk itself. */
     void reported() {
-        sinceNanos = context.clock().activeNanos(); // a wait for free space is no hang
+        sinceNanos = context.clock().activeNanos(); // time spent waiting for free space is not a hang
         hanging = false;
     }
 
-    /** Returns whether the disk hangs; true only once for each hang. */
+    /** Returns true if a new hang is detected. Each hang is reported only once. */
     boolean detectHang() {
         if (context.member().disk() != DiskState.WORKS
                 || submitted == completed

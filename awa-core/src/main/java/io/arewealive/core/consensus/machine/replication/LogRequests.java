@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Makes the requests for the log in the database, each with exactly one answer, and deletes replaced blocks. Called from the node's loop only. */
+/**
+ * Sends the requests that read and write the log in the database, and deletes log blocks that a snapshot has replaced.
+ * Each request gets exactly one answer. Called from the node's loop only.
+ */
 public final class LogRequests implements MachinePart {
     /** After this time, any request to the discovery table counts as failed. */
     public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -41,11 +44,12 @@ public final class LogRequests implements MachinePart {
         }
     }
 
-    /** Shows the failure of a request in the status, or its end. */
+    /** Shows the failure of a request in the status. An empty value clears the failure. */
     public void report(Optional<String> failure) {
         if (failure.isPresent() != context.discovery().logFailure().isPresent()) {
             context.changes().changedNow();
-            context.discovery().readSoon(); // creates a table that has been dropped
+            // Read the discovery table soon, because a read recreates the table if it has been dropped.
+            context.discovery().readSoon();
         }
         context.discovery().logAccessed(failure);
     }
@@ -73,7 +77,10 @@ public final class LogRequests implements MachinePart {
         }
     }
 
-    /** After a failure, the blocks are deleted with those of the next snapshot. */
+    /**
+     * Deletes the log blocks that a snapshot has replaced. If this fails, they are deleted together with the blocks
+     * that the next snapshot replaces.
+     */
     private void discard(long firstNeeded) {
         ask(new LogRequest.Discard(firstNeeded), answer -> {
             if (answer instanceof LogAnswer.Failed failed) {

@@ -103,7 +103,7 @@ public final class Replication implements MachinePart {
         diskStallDetector.begin();
         replayThrough = recovered.commit();
         appliedMembership = recovered.snapshot().membership();
-        isNewNode = recovered.commit() == 0; // it does not report events from before it joined
+        isNewNode = recovered.commit() == 0; // a new node does not report events from before it joined
         snapshotSchedule.begin(recovered.snapshot().index());
         trimmableIndex = recovered.snapshot().index();
     }
@@ -113,7 +113,7 @@ public final class Replication implements MachinePart {
         raft = machine;
         diskStallDetector.begin();
         context.raftReplaced(machine.view());
-        context.outbox().takeRaftInputs(); // they are meant for the former machine
+        context.outbox().takeRaftInputs(); // Discard the queued inputs, which were meant for the previous Raft machine.
 
         replayThrough = 0;
         appliedMembership = context.raft().membership();
@@ -164,7 +164,7 @@ public final class Replication implements MachinePart {
         return logFailure;
     }
 
-    /** Returns why the log of this node conflicts with the committed log of another one. */
+    /** Returns why this node's log conflicts with the committed log of another node. */
     public Optional<String> logConflict() {
         return logConflict;
     }
@@ -186,7 +186,7 @@ public final class Replication implements MachinePart {
         context.changes().changed();
     }
 
-    /** All writes up to this one are on disk. */
+    /** Tells Raft that all writes up to this sequence number are on disk. */
     public void persisted(long sequence) {
         if (diskStallDetector.completed(sequence)) {
             logResumed();
@@ -201,13 +201,16 @@ public final class Replication implements MachinePart {
         }
     }
 
-    /** The log is waiting for free space on its disk. */
+    /** Handles a report that the log writer is waiting for free disk space. */
     public void logStalled(String reason) {
         diskStallDetector.reported();
         waitForDisk(reason);
     }
 
-    /** No data is lost, but this node must not be the leader. */
+    /**
+     * Suspends this node's part in decisions until the disk works again. No data is lost, but this node must not be the
+     * leader meanwhile.
+     */
     private void waitForDisk(String reason) {
         context.member().diskStalled();
         logFailure = reason;
@@ -218,7 +221,7 @@ public final class Replication implements MachinePart {
                 Map.of("problem", reason));
     }
 
-    /** The log can be written again. */
+    /** Resumes this node's part in decisions, because the log can be written again. */
     public void logResumed() {
         diskStallDetector.reported();
         context.member().diskRecovered();
@@ -232,7 +235,7 @@ public final class Replication implements MachinePart {
         context.changes().changedNow();
     }
 
-    /** Writing the log has failed. It is not written again before a restart. */
+    /** Handles a failed write to the log. The log is not written again until the node restarts. */
     public void logFailed(String reason) {
         context.member().diskFailed();
         logFailure = reason;
@@ -243,7 +246,7 @@ public final class Replication implements MachinePart {
                 Map.of("problem", reason));
     }
 
-    /** The Raft machine has halted: its disk failed, or its log conflicts with that of another node. */
+    /** Handles a halt of the Raft machine, whose disk has failed or whose log conflicts with another node's log. */
     private void halted(String reason) {
         if (context.member().disk() != DiskState.FAILED) {
             context.member().diskFailed();
@@ -366,7 +369,8 @@ public final class Replication implements MachinePart {
         if (!applied.events().isEmpty()) {
             context.changes().hurry();
         }
-        if (!applied.affectsOnlyLeases()) { // at least the log position is new
+        // Mark the status as changed even if no row is affected, because at least the log position is new.
+        if (!applied.affectsOnlyLeases()) {
             applied.affectedNodes().ifPresentOrElse(context.changes()::addRows, context.changes()::changed);
         }
     }
@@ -395,8 +399,8 @@ public final class Replication implements MachinePart {
     }
 
     /**
-     * Reports the events that this node missed, as far as they are retained. A new node gets only the last one, so that it continues with the
-     * right number.
+     * Publishes the events that this node missed, as far as they are retained. A new node publishes only the last
+     * event, so that it continues with the right event number.
      */
     private void reportMissedEvents(long number) {
         List<Event> kept = context.state().events().after(number);
@@ -438,7 +442,7 @@ public final class Replication implements MachinePart {
         }
     }
 
-    /** A snapshot of this node's state is on disk. */
+    /** Records that a snapshot of this node's state is on disk, and trims the log. */
     public void snapshotSaved(SnapshotMeta meta) {
         if (waitingForLog) {
             return;
@@ -451,7 +455,10 @@ public final class Replication implements MachinePart {
         trim();
     }
 
-    /** Trims the log up to the last durable snapshot, but, while the database works, not before the database holds the same entries. */
+    /**
+     * Trims the log up to the last durable snapshot. While the database works, trimming waits until the database holds
+     * the same entries.
+     */
     public void trim() {
         boolean databaseHasIt = databaseUpdates.durableIndex() >= trimmableIndex
                 || databaseUpdates.problem().isPresent();

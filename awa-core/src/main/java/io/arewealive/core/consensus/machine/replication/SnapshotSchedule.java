@@ -18,7 +18,10 @@ final class SnapshotSchedule {
 
     private static final int MAX_REQUESTS = 100;
 
-    /** A new snapshot makes the receiver of the current one begin again, so it may wait for this many times its entries. */
+    /**
+     * While a snapshot is being sent to another node, the entry limit is multiplied by this factor, because a new
+     * snapshot would restart the transfer.
+     */
     private static final int TRANSFER_FACTOR = 10;
 
     private static final long TRANSFER_GAP_NANOS = Duration.ofSeconds(2).toNanos();
@@ -38,7 +41,7 @@ final class SnapshotSchedule {
         this.transferEndNanos = context.nanos();
     }
 
-    /** The state starts from this snapshot, which is durable. */
+    /** Restarts the schedule from a durable snapshot at the given index. */
     void begin(long snapshotIndex) {
         lastIndex = snapshotIndex;
         durableIndex = snapshotIndex;
@@ -79,7 +82,7 @@ final class SnapshotSchedule {
         return context.raft().applied() - lastIndex >= factor * period.entries() || bytes >= period.bytes();
     }
 
-    /** A snapshot is being written. */
+    /** Records that writing a snapshot has started. */
     void started(long atIndex) {
         writing = true;
         retryNanos = OptionalLong.empty();
@@ -89,7 +92,10 @@ final class SnapshotSchedule {
         requested.clear();
     }
 
-    /** No snapshot can be taken: nothing was applied since the last one, or a newer one is being received from another node. */
+    /**
+     * Answers the pending requests when no snapshot can be taken: either nothing was applied since the last snapshot,
+     * or a newer snapshot is being received from another node.
+     */
     void notNeeded(long applied) {
         bytes = 0;
         if (applied <= durableIndex) {

@@ -15,16 +15,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Pings the monitored nodes that are absent while the {@linkplain ViewSuspension view is suspended}, in place of the discovery of JGroups. This
- * heals partitions, and tells a node that has lost its data of its cluster before it bootstraps another one. The nearest ones on the ring are pinged
- * with each heartbeat, the others in turn. Called from the node's loop only.
+ * Pings the monitored nodes that are absent while the {@linkplain ViewSuspension view is suspended}, as a substitute
+ * for JGroups discovery. The pings heal partitions. They also tell a node that has lost its data that its cluster
+ * exists, before it bootstraps another cluster. The nearest absent nodes on the ring are pinged with each heartbeat,
+ * and the other absent nodes in turn. Called from the node's loop only.
  */
 final class AbsentNodePings {
     private static final int NEAREST_PER_DIRECTION = 2;
     private static final long TURN_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int PINGS_PER_TURN = 4;
 
-    /** After how long a node that was presumed to be running, and has not answered, no longer counts as a neighbour. */
+    /** A node that was presumed to be running no longer counts as a neighbor if it has not answered for this long. */
     private static final long ANSWER_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final MachineContext context;
@@ -41,7 +42,7 @@ final class AbsentNodePings {
         this.nextTurnNanos = context.nanos() + TURN_NANOS;
     }
 
-    /** Returns whether a node whose state is unknown has had the time to answer. */
+    /** Returns true if an absent node has had enough time to answer the pings, but has not. */
     boolean isOverdue(NodeId node) {
         Long since = absentSinceNanos.get(node);
         return context.topology().isViewSuspended() && since != null && context.nanos() - since > ANSWER_NANOS;
@@ -73,7 +74,10 @@ final class AbsentNodePings {
         }
     }
 
-    /** Returns the voters that a starting node turns to if its neighbours do not let it catch up. */
+    /**
+     * Returns the voters that are not online, as long as this node has not caught up. A starting node pings them in
+     * case it cannot catch up from its neighbors.
+     */
     private List<NodeId> neededVoters() {
         return context.raft().membership().voters().stream()
                 .filter(voter -> !context.member().isCaughtUp() && !context.isOnline(voter))

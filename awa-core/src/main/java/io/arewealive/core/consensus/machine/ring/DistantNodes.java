@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Takes over the states of distant nodes from the failure decisions in the log or, without a quorum, from the observations that neighbours pass
- * on. Called from the node's loop only.
+ * Adopts the states of distant nodes, which are the nodes that this node does not monitor itself. The states come from
+ * the failure decisions in the log or, without a quorum, from the observations that neighbors relay. Called from the
+ * node's loop only.
  *
- * <p>For a node that this one monitors, its own observation counts, with two exceptions. A reported loss is taken over if this node has not heard
- * from the node recently either. A new decision is taken over if the node is not online here, so that a node that has just returned gets the full
- * time to be heard before this node contradicts.
+ * <p>For a monitored node, this node's own observation counts, with two exceptions. A reported loss is adopted if this
+ * node has not heard from the node recently either. A new decision is adopted if this node does not observe the node as
+ * online, so that a node that has just returned gets the full timeout to be heard before this node contradicts the
+ * decision.
  */
 final class DistantNodes {
     private final MachineContext context;
@@ -29,7 +31,7 @@ final class DistantNodes {
     private final Map<NodeId, Decision> decisionsSeen = new HashMap<>();
     private final Set<NodeId> postponed = new HashSet<>();
 
-    /** Identifies a failure decision: each outage has its own beginning. */
+    /** Identifies a failure decision. The start time distinguishes one outage from the next. */
     private record Decision(NodeState state, long awaySinceMillis) {}
 
     DistantNodes(MachineContext context, Neighbours neighbours, NodePresence presence, QuorumReturn quorumReturn) {
@@ -39,10 +41,14 @@ final class DistantNodes {
         this.quorumReturn = quorumReturn;
     }
 
-    /** Takes over the failure decisions; without a quorum, only those that were postponed. Call once this node has caught up with the log. */
+    /**
+     * Adopts the failure decisions in the log. Without a quorum, only postponed decisions are adopted. Call only after
+     * this node has caught up with the log.
+     */
     void followLog(Predicate<NodeId> isRelayed) {
         boolean isRejoining = quorumReturn.isRejoining();
-        // The new leader is about to record the losses that neighbours have passed on during the election.
+        // Just after an election, keep the losses that neighbors have relayed during it, because the new leader is
+        // about to record them.
         boolean keepsLosses = quorumReturn.isRepairing();
         quorumReturn.updateOwnSide();
         decisionsSeen.keySet().retainAll(context.liveness().nodes());
@@ -70,7 +76,7 @@ final class DistantNodes {
     }
 
     /**
-     * Takes over the state that others report for a node, unless this node knows better.
+     * Adopts the state that other nodes report for a node, unless this node's own observation takes precedence.
      *
      * @param isNew whether this is a new failure decision
      */
@@ -86,7 +92,7 @@ final class DistantNodes {
                                 context.clock().now())));
     }
 
-    /** Returns whether a reported state replaces the one that this node has. */
+    /** Returns true if a reported state takes precedence over the state that this node has recorded. */
     private boolean prevails(Observation reported, Peer peer, boolean isNew) {
         boolean isDistant = !neighbours.isMonitored(peer.id());
         if (peer.isExpected()) {

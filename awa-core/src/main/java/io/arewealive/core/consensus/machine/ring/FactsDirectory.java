@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Distributes the facts of distant nodes, such as their software and the state of their disk. The leader collects them from the reports of all
- * nodes, and replies to a report with those that have changed since its sender last asked. An idle cluster thus sends none. Called from the
- * node's loop only.
+ * Distributes the facts of distant nodes, such as their software version and the state of their disk. The leader
+ * collects the facts from the reports of all nodes, and replies to each report with the facts that have changed since
+ * its sender last asked. An idle cluster therefore sends no updates. Called from the node's loop only.
  */
 final class FactsDirectory {
     private final MachineContext context;
@@ -32,7 +32,10 @@ final class FactsDirectory {
     private long lastChange;
     private FactsCursor cursor = FactsCursor.START;
 
-    /** The facts whose change other nodes have to learn. The rest changes either continuously or only with the incarnation. */
+    /**
+     * The facts whose changes are distributed to other nodes. The remaining facts change either continuously or only
+     * with the incarnation.
+     */
     private record Summary(
             long incarnation,
             long version,
@@ -54,13 +57,13 @@ final class FactsDirectory {
         return cursor;
     }
 
-    /** A new epoch has begun, whose terms are counted separately. */
+    /** Resets the term and the cursor, because a new epoch counts its terms from the beginning. */
     void resetForEpoch() {
         term = 0;
         cursor = FactsCursor.START;
     }
 
-    /** Returns whether a later report of the same process has arrived already, on another path. */
+    /** Returns true if a later report from the same process has already arrived on another path. */
     boolean isOvertaken(NodeId from, long incarnation, Report report) {
         Listed latest = entries.get(from);
         return latest != null
@@ -106,14 +109,16 @@ final class FactsDirectory {
         entries.put(node, new Listed(summary, change, facts, context.nanos()));
     }
 
-    /** Handles the leader's reply. Facts that this node has received more recently are kept. */
+    /** Stores the facts in the leader's reply, except where this node has received more recent facts. */
     void updated(FactsUpdate update) {
         boolean isComplete = true;
         for (ReportedFacts each : update.changed()) {
             long atNanos = context.nanos() - each.ageMillis() * 1_000_000;
             Optional<PeerFacts.Report> known = context.peers().reportOf(each.node());
             if (context.liveness().peer(each.node()).isEmpty()) {
-                isComplete &= each.node().equals(context.self()); // the row of a new node has not arrived yet
+                // Do not advance the cursor if the row of a new node has not arrived yet, so that its facts are sent
+                // again.
+                isComplete &= each.node().equals(context.self());
             } else if (known.isEmpty() || atNanos - known.get().atNanos() > 0) {
                 context.peers().reported(new PeerFacts.Report(each.node(), each.facts(), atNanos, each.lag()));
             }

@@ -19,16 +19,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Derives the leader's failure decisions in a large cluster, where they are what most nodes show. Called from the node's loop only.
+ * Derives the leader's failure decisions in a large cluster, where most nodes show these decisions instead of their own
+ * observations. Called from the node's loop only.
  *
  * <ul>
- *   <li>The leader monitors a node itself as soon as a report on it differs from the log. A node that answers the leader is online.
- *   <li>Otherwise a node is offline if two nodes observe that; the leader may be one of them. A single bad link is thus never enough.
- *   <li>Otherwise a node is online if another one keeps hearing it.
+ *   <li>The leader monitors a node itself as soon as a report about that node differs from the log. A node that answers
+ *       the leader is online.
+ *   <li>Otherwise a node is offline if two nodes observe it as offline; the leader may be one of them. A single bad
+ *       link is therefore never enough.
+ *   <li>Otherwise a node is online if another node keeps hearing from it.
  * </ul>
  *
- * <p>An observation that differs from the log expires unless it is repeated. One that agrees with the log is not repeated, and stays until
- * its observer contradicts it; the decision therefore does not alternate while the observers disagree.
+ * <p>An observation that differs from the log expires unless it is repeated. An observation that agrees with the log is
+ * not repeated, and stays until its observer contradicts it. The decision therefore does not alternate while the
+ * observers disagree.
  */
 public final class FailureConfirmation {
     private static final int REQUIRED_OBSERVERS = 2;
@@ -43,7 +47,7 @@ public final class FailureConfirmation {
     /**
      * An observation that the leader has received.
      *
-     * @param sinceNanos since when the observer has been reporting that it hears the node, or that it does not
+     * @param sinceNanos when the observer began to report the node as online, or as not online
      */
     private record Received(NodeState state, String reason, long sinceNanos, long lastNanos) {
         boolean isOnline() {
@@ -57,8 +61,9 @@ public final class FailureConfirmation {
     }
 
     /**
-     * Replaces the observations of a node. Returns whether it has any, or had any. A loss that follows a reported suspicion is new, even if its
-     * observer has {@linkplain ReturnedObservers just returned}.
+     * Replaces the observations that one observer has reported. Returns true if the report contains any observation or
+     * withdraws any. A loss that follows a reported suspicion counts as new, even if the observer has {@linkplain
+     * ReturnedObservers just returned}.
      */
     boolean reported(NodeId observer, List<Observation> reported) {
         Map<NodeId, Received> withdrawn = new HashMap<>();
@@ -93,8 +98,9 @@ public final class FailureConfirmation {
     }
 
     /**
-     * Returns the nodes that the leader has to monitor: those with a differing report, new ones, and those that have left and become offline if they
-     * do not return. On other nodes there are none.
+     * Returns the nodes that the leader has to monitor itself: nodes with a report that differs from the log, new
+     * nodes, and nodes that have left and become offline if they do not return. The set is empty unless this node is
+     * the leader.
      */
     Set<NodeId> nodesToExamine() {
         if (!context.isLeader()) {
@@ -128,9 +134,9 @@ public final class FailureConfirmation {
     }
 
     /**
-     * Returns the decision on another node; empty if the evidence is not sufficient for one.
+     * Returns the failure decision for another node; empty if the evidence is not sufficient.
      *
-     * @param own what the leader would decide from its own observation alone
+     * @param own the decision that the leader would make from its own observation alone
      */
     public Optional<Command.FailureDecision> decide(Peer peer, Optional<Command.FailureDecision> own) {
         if (!context.liveness().isMonitored(peer.id())) {
@@ -163,7 +169,7 @@ public final class FailureConfirmation {
                 : Optional.empty();
     }
 
-    /** Returns whether the leader hears a node, and has done so since others first missed it. */
+    /** Returns true if the leader hears from a node, and has heard from it after other nodes first missed it. */
     private boolean answersLeader(Peer peer, Collection<Received> reports) {
         List<Received> missing =
                 reports.stream().filter(each -> !each.isOnline()).toList();
@@ -173,7 +179,10 @@ public final class FailureConfirmation {
                 && (missing.isEmpty() || missing.stream().anyMatch(each -> peer.wasHeardAfter(each.sinceNanos())));
     }
 
-    /** Returns whether a silent node has had time to answer the leader. The report may be from before a partition has healed. */
+    /**
+     * Returns true if a node that is reported as lost has had time to answer the leader. The leader waits because the
+     * report may date from a partition that has since healed.
+     */
     private boolean hadTimeToAnswer(Received report) {
         return OfflineReason.of(report.reason()) == OfflineReason.PROCESS_ENDED
                 || context.nanos() - report.sinceNanos()

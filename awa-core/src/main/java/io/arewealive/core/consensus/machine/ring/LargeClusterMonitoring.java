@@ -19,25 +19,32 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Coordinates failure detection in a cluster of more than six nodes, where each node monitors only its {@link Neighbours}. They report to the
- * leader ({@link LeaderReports}), which writes confirmed failures to the log ({@link FailureConfirmation}), from which all nodes take them over
- * ({@link DistantNodes}). Without a quorum, the {@link ObservationRelay} replaces the log. Called from the node's loop only.
+ * Coordinates failure detection in a cluster of more than six nodes, where each node monitors only its {@link
+ * Neighbours}. Nodes report their observations to the leader ({@link LeaderReports}). The leader writes confirmed
+ * failures to the log ({@link FailureConfirmation}), and all nodes adopt them from there ({@link DistantNodes}).
+ * Without a quorum, the {@link ObservationRelay} replaces the log. Called from the node's loop only.
  */
 public final class LargeClusterMonitoring implements MachinePart {
-    /** The interval at which the selection is repeated although nothing has changed, so that whatever has expired is removed. */
+    /**
+     * The interval at which the monitored nodes are selected again even without a change, so that expired entries are
+     * removed.
+     */
     private static final long UPDATE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** The same interval at rest, when nothing is expected to expire. Each selection visits all nodes. */
+    /** The longer interval for a settled node, where nothing is expected to expire. Each selection visits all nodes. */
     private static final long RESTING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** How long after a change this node is not at rest. It exceeds the time for which losses and former states are remembered. */
+    /**
+     * How long after a change this node counts as settled again. This exceeds the time for which losses and previous
+     * states are remembered.
+     */
     private static final long SETTLING_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
     private final NodePresence presence;
 
-    /** Lets the leader reconsider its failure decisions. */
+    /** Called when a report brings new evidence, so that the leader reconsiders its failure decisions. */
     private final Runnable onEvidence;
 
     private final FailureConfirmation confirmation;
@@ -56,10 +63,13 @@ public final class LargeClusterMonitoring implements MachinePart {
     private long nextUpdateNanos;
     private long unsettledUntilNanos;
 
-    /** Whether the table or the view has more than six nodes, or the view has ever been suspended. Otherwise nothing here is needed. */
+    /**
+     * True if the node table or the view has more than six nodes, or the view has ever been suspended. Otherwise this
+     * class has nothing to do.
+     */
     private boolean isActive;
 
-    /** What the selection depends on, in a form that is cheap to compare in every step. */
+    /** The inputs of the selection of monitored nodes, in a form that is cheap to compare in every step. */
     private record Basis(
             long presenceChanges,
             long decisionChanges,
@@ -131,7 +141,10 @@ public final class LargeClusterMonitoring implements MachinePart {
         }
     }
 
-    /** Lets the leader look for a process that is reported to have ended, as if its own connection had closed. */
+    /**
+     * Makes the leader probe a node whose process is reported to have exited, as if the leader's own connection to it
+     * had closed.
+     */
     private void checkProcess(MonitoringMessage.Observation ended) {
         if (context.liveness()
                 .peer(ended.node())
@@ -141,7 +154,10 @@ public final class LargeClusterMonitoring implements MachinePart {
         }
     }
 
-    /** Lets the leader ask a node that is reported to be back. With a view, it asks when the node appears there. */
+    /**
+     * Makes the leader ping a node that is reported to be back, if the view is suspended. Otherwise the leader pings
+     * the node when it appears in the view.
+     */
     private void checkReturn(MonitoringMessage.Observation observation) {
         NodeId node = observation.node();
         if (context.topology().isViewSuspended()
@@ -201,7 +217,8 @@ public final class LargeClusterMonitoring implements MachinePart {
         confirmation.update();
         Set<NodeId> examined = confirmation.nodesToExamine();
         neighbours.select(examined);
-        relay.setActive(isActive && !hasQuorum); // a neighbour may still count more than six nodes if this one does not
+        // Relay even if this node counts the cluster as small, because a neighbor may still count more than six nodes.
+        relay.setActive(isActive && !hasQuorum);
         long transitions = presence.transitionCount();
         if (context.member().isCaughtUp()) {
             distantNodes.followLog(node -> relay.latestOf(node).isPresent());
@@ -240,7 +257,7 @@ public final class LargeClusterMonitoring implements MachinePart {
         return relay.deadlineNanos();
     }
 
-    /** Returns the latest observation of a node that neighbours have passed on since the quorum was lost. */
+    /** Returns the latest observation of a node that neighbors have relayed since the quorum was lost. */
     public Optional<MonitoringMessage.RelayedObservation> relayedObservation(NodeId node) {
         return relay.latestOf(node);
     }

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends this node's reports to the leader of a large cluster: at once and then every second while it observes something that differs from the
- * log, and otherwise every ten seconds or more, with its facts. Called from the node's loop only.
+ * Sends this node's reports to the leader of a large cluster. While an observation differs from the log, a report is
+ * sent at once and then every second. Otherwise a report with only this node's facts is sent every ten seconds or less
+ * often. Called from the node's loop only.
  */
 final class LeaderReports {
     /** The interval at which differing observations are repeated. */
@@ -23,7 +24,10 @@ final class LeaderReports {
 
     private static final long MIN_FACTS_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** The interval grows by one to two times this for each node, so that the leader receives at most ten periodic reports per second. */
+    /**
+     * Each node in the cluster adds one to two times this value to the report interval, so that the leader receives at
+     * most ten periodic reports per second.
+     */
     private static final long INTERVAL_PER_NODE_NANOS = Duration.ofMillis(100).toNanos();
 
     private final MachineContext context;
@@ -56,7 +60,10 @@ final class LeaderReports {
         this.nextNanos = context.nanos();
     }
 
-    /** Compares this node's observations with the log. */
+    /**
+     * Collects this node's observations that differ from the log, and schedules an immediate report if any is new or
+     * withdrawn.
+     */
     void update() {
         List<Observation> differing = context.liveness().monitoredPeers().stream()
                 .filter(context::differsFromLog)
@@ -71,12 +78,18 @@ final class LeaderReports {
         }
     }
 
-    /** Returns whether an observation has been withdrawn. One that the log has merely caught up with needs no further report. */
+    /**
+     * Returns true if this node has withdrawn an observation that it reported. If the log has merely caught up with the
+     * observation, no further report is needed.
+     */
     private boolean isRetracted(Observation sent, List<Observation> differing) {
         return !differing.contains(sent) && context.differsFromLog(sent.node(), sent.state());
     }
 
-    /** The quorum has returned. The leader may have missed the reports until now. */
+    /**
+     * Makes this node report its observations again after the quorum has returned, because the leader may have missed
+     * the earlier reports.
+     */
     void quorumReturned() {
         mayBeMissed = true;
     }
@@ -91,7 +104,10 @@ final class LeaderReports {
         }
     }
 
-    /** Prefers the tree, whose connections are open. Observations also go directly if the tree may be broken, or the first report had no effect. */
+    /**
+     * Sends a report through the pull tree if possible, because the tree's connections are already open. Observations
+     * are also sent directly to the leader if the tree may be broken, or if the first report had no effect.
+     */
     private void send(Report report) {
         boolean isRepeated = !hasNews && !observations.isEmpty();
 
@@ -103,7 +119,10 @@ final class LeaderReports {
         hasNews = false;
     }
 
-    /** Silence may be a partition. A node that starts, stops or crashes affects only the paths that lead through it. */
+    /**
+     * Returns true if an observed change may have broken the path to the leader. A silent node may indicate a
+     * partition, whereas a node that starts, stops or crashes affects only the paths that lead through it.
+     */
     private boolean mayAffectTree(Observation observation) {
         return context.liveness()
                         .peer(observation.node())
@@ -132,7 +151,10 @@ final class LeaderReports {
         return Optional.of(new Report(observations, factsDirectory.cursor(), statusPolling.ownFacts()));
     }
 
-    /** The interval is random, so that nodes that have started together do not keep reporting together. */
+    /**
+     * Returns the interval until the next periodic report. It is random, so that nodes that started together do not
+     * keep reporting together.
+     */
     private long factsIntervalNanos() {
         long offset = random.nextLong(INTERVAL_PER_NODE_NANOS);
         return Math.max(

@@ -20,23 +20,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Selects the nodes that this node monitors itself, and those to which it sends heartbeats. Called from the node's loop only.
+ * Selects the nodes that this node monitors itself, and the nodes to which it sends heartbeats. Called from the node's
+ * loop only.
  *
- * <p>In a small cluster these are all nodes. In a large one, this node monitors its neighbours on the {@link Ring}, the other voters if it is
- * a voter, and any node whose state it has observed to differ from the failure decision in the log. All other nodes are <em>distant</em>.
+ * <p>In a small cluster these are all nodes. In a large cluster, this node monitors its neighbors on the {@link Ring},
+ * the other voters if it is a voter, and any node whose state it has observed to differ from the failure decision in
+ * the log. All other nodes are <em>distant</em>.
  *
- * <p>Two nodes may briefly disagree on whether they are neighbours. A node therefore also sends heartbeats to every node that has pinged it
- * recently, and pings the nodes that it monitors.
+ * <p>Two nodes may briefly disagree on whether they are neighbors. A node therefore also sends heartbeats to every node
+ * that has pinged it recently, and pings the nodes that it monitors.
  */
 final class Neighbours {
 
-    /** Two periodic pings and some reserve. */
+    /** How long a node receives heartbeats after it has pinged this node: two ping intervals plus a margin. */
     private static final long SUBSCRIPTION_NANOS = StatusPolling.PROBE_INTERVAL_NANOS * 5 / 2;
 
-    /** For how many times {@code suspect} a loss widens the search on the ring. */
+    /** How long a lost node widens the search for neighbors on the ring, as a multiple of the suspect timeout. */
     private static final int RECENT_LOSS_SUSPECTS = 5;
 
-    /** How many times {@code suspect} a new neighbour has in addition for its first message, which may need a new connection. */
+    /**
+     * The extra time that a new neighbor gets for its first message, which may need a new connection, as a multiple of
+     * the suspect timeout.
+     */
     private static final int GRACE_SUSPECTS = 2;
 
     private final MachineContext context;
@@ -53,12 +58,15 @@ final class Neighbours {
         this.statusPolling = statusPolling;
     }
 
-    /** Returns the neighbours on the ring that are online. */
+    /** Returns the neighbors on the ring that are online. */
     List<NodeId> online() {
         return ring.stream().filter(context.liveness()::isOnline).toList();
     }
 
-    /** Returns whether this node agrees with the log, and sends heartbeats only to nodes that it monitors. */
+    /**
+     * Returns true if this node's observations agree with the log, it has seen no recent loss, and it sends heartbeats
+     * only to nodes that it monitors.
+     */
     boolean isAtRest() {
         return disputed.isEmpty()
                 && lostNanos.isEmpty()
@@ -67,10 +75,14 @@ final class Neighbours {
                         .containsAll(context.topology().selectedReceivers());
     }
 
-    /** Records a ping. Returns whether its sender does not receive heartbeats yet. */
+    /**
+     * Subscribes the sender of a ping to this node's heartbeats. Returns true if the sender does not receive them yet.
+     */
     boolean pinged(NodeId from) {
         if (context.member().isCaughtUp() && context.liveness().peer(from).isEmpty()) {
-            return false; // before, its row may just not have arrived
+            // Ignore an unknown sender, but only after catching up, because until then its row may just not have
+            // arrived.
+            return false;
         }
         removeExpiredSubscriptions();
         pingedNanos.put(from, context.nanos());
@@ -92,8 +104,8 @@ final class Neighbours {
     }
 
     /**
-     * Gives up the losses that this node has observed on its side of a partition. Asking whether those nodes are back would need a
-     * connection to each, and the views may take many seconds to merge.
+     * Discards the losses that this node has observed during a partition, so that the log applies again. Asking whether
+     * those nodes are back would need a connection to each, and the views may take many seconds to merge.
      */
     void rejoined() {
         disputed.removeIf(node -> !context.liveness().isOnline(node));
@@ -108,7 +120,8 @@ final class Neighbours {
     void updateSize() {
         boolean usesTable = context.isInTable() || context.topology().isViewSuspended();
         int running = usesTable ? 1 : context.topology().view().size();
-        // A leader without a row has no neighbours, and may be waiting for the name of a lost node.
+        // A leader without a row in the node table monitors all nodes: it has no neighbors, and may be waiting to take
+        // over the name of a lost node.
         boolean needsAll = context.discovery().monitorsAllNodes() || (context.isLeader() && !context.isInTable());
         for (Peer peer : context.liveness().peers()) {
             if (peer.isExpected()
@@ -122,7 +135,11 @@ final class Neighbours {
         context.topology().sizeDetermined(running > context.tuning().sizes().fullMesh() && !needsAll);
     }
 
-    /** A leader that monitored all nodes would have recorded the loss by now. It relies on the reports of neighbours instead. */
+    /**
+     * Returns true if a node that this node has never heard from still counts as running, because the log says that it
+     * is online. A leader that monitored all nodes would have recorded a loss by now; otherwise the leader relies on
+     * the reports of neighbors.
+     */
     private boolean isCountedByLeader(Peer peer) {
         return peer.state() == NodeState.UNKNOWN
                 && context.isOnlineInLog(peer.id())
@@ -144,7 +161,8 @@ final class Neighbours {
         lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
         removeExpiredSubscriptions();
 
-        // A new node passes through earlier tables, in which it has no neighbours.
+        // Select no neighbors while this node has no row, because a new node replays earlier versions of the node
+        // table.
         ring = context.isInTable()
                 ? Ring.neighbours(context.self(), context.liveness().nodes(), this::presence)
                 : Set.of();
@@ -171,7 +189,10 @@ final class Neighbours {
         context.topology().neighboursSelected(monitored);
     }
 
-    /** A neighbour that has fallen silent may indicate a partition. An idle pull would take seconds to find its source on the other side. */
+    /**
+     * Returns the upstream nodes to monitor as well while a neighbor is silent, which may indicate a partition. An idle
+     * pull would take seconds to notice that its source is on the other side.
+     */
     private List<NodeId> upstreamsInDoubt() {
         boolean hasSilentNeighbour = lostNanos.keySet().stream()
                 .flatMap(node -> context.liveness().peer(node).stream())

@@ -19,18 +19,22 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Passes observations from neighbour to neighbour while a large cluster has no quorum on this side, and so no failure decisions. Of two
- * observations of a node, the one with the greater stamp counts. A node that learns that it is considered lost contradicts, so a bad link has
- * no lasting effect. Called from the node's loop only.
+ * Relays observations from neighbor to neighbor while a large cluster has no quorum on this side of a partition, and so
+ * makes no failure decisions. Of two observations of the same node, the one with the greater timestamp wins. A node
+ * that learns that it is considered lost announces that it is online, so a bad link has no lasting effect. Called from
+ * the node's loop only.
  */
 public final class ObservationRelay {
-    /** The stamp of a state that a node knew before it lost the quorum. Only nodes that know nothing take it over. */
+    /**
+     * The timestamp for a state that was known before the quorum was lost. A receiver adopts such a state only if it
+     * knows nothing about that node.
+     */
     public static final long FORMER = 0;
 
     /** Observations that arrive within this time are passed on together. */
     private static final long BATCH_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** The interval at which everything is sent again, in case a message was lost. */
+    /** The interval at which all observations are sent again, in case a message was lost. */
     private static final long REPEAT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final MachineContext context;
@@ -49,7 +53,7 @@ public final class ObservationRelay {
         this.distantNodes = distantNodes;
     }
 
-    /** Starts or stops relaying. It starts with the observations of this node that the log does not contain. */
+    /** Starts or stops relaying. Relaying starts with this node's observations that differ from the log. */
     void setActive(boolean active) {
         if (active == isActive) {
             return;
@@ -124,7 +128,7 @@ public final class ObservationRelay {
         unsent.put(relayed.observation().node(), relayed);
     }
 
-    /** Sends what is due: everything to a new neighbour, and new observations to the others. */
+    /** Sends all observations to each new neighbor, and only the new observations to the other neighbors. */
     void tick() {
         long now = context.nanos();
         if (!isActive || now - nextBatchNanos < 0) {

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Slows down the detection of silent nodes after a series of false alarms in a large cluster. Each alarm makes all nodes work and several connect to
- * each other, so on overloaded hosts it causes further ones without end. All nodes find the series in the log. Called from the node's loop only.
+ * Slows down the detection of silent nodes after a series of false alarms in a large cluster. Each alarm causes work on
+ * all nodes and several new connections, so on overloaded hosts one alarm would keep triggering the next. All nodes
+ * recognize the series from the log. Called from the node's loop only.
  */
 public final class OverloadBackoff {
     private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
@@ -19,7 +20,10 @@ public final class OverloadBackoff {
     /** For how long after the latest false alarm the extra time applies. */
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
-    /** The extra time applies twice: to the monitoring nodes, and to the leader that confirms their reports. */
+    /**
+     * The message states twice the extra time, which applies first on the monitoring nodes and then on the leader that
+     * confirms their reports.
+     */
     private static final String MESSAGE =
             "failure detection is slowed down after a series of false alarms: a hanging node is reported about "
                     + 2 * EXTRA_TIME.toSeconds() + " s later";
@@ -40,7 +44,7 @@ public final class OverloadBackoff {
         OptionalLong latest = context.state().failureDecisions().alarms().latestFalseAlarmMillis();
         boolean isNew = latest.isPresent() && !latest.equals(seenMillis);
         seenMillis = latest;
-        // A node that starts also applies the series of the past.
+        // Ignore old false alarms, which a starting node sees when it replays the log.
         if (isNew
                 && context.topology().isLargeCluster()
                 && Math.abs(context.wallMillis() - latest.getAsLong()) < PERIOD.toMillis()) {
@@ -57,14 +61,14 @@ public final class OverloadBackoff {
         }
     }
 
-    /** Returns the problem for the status while the extra time applies. */
+    /** Returns a problem for the status while failure detection is slowed down. */
     public static Optional<Problem> problem(MachineContext context) {
         return isActive(context)
                 ? Optional.of(new Problem(ProblemCode.DETECTION_SLOWED, Severity.WARNING, "cluster", MESSAGE, REMEDY))
                 : Optional.empty();
     }
 
-    /** Returns whether the extra time applies. */
+    /** Returns true if failure detection is currently slowed down. */
     static boolean isActive(MachineContext context) {
         return context.liveness().backoffNanos() > 0;
     }

@@ -10,24 +10,33 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tracks when a node of a large cluster has regained its quorum. The log is outdated then, until the leader has received the reports of this node and
- * its neighbours. Called from the node's loop only.
+ * Tracks when a node of a large cluster has regained its quorum. The failure decisions in the log are then outdated
+ * until the leader has received the reports of this node and its neighbors. Called from the node's loop only.
  */
 final class QuorumReturn {
-    /** For how long after the return the log counts as outdated. */
+    /** How long the log counts as outdated after the quorum has returned. */
     private static final long REPAIR_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** If no node of this side has returned for this long, the remaining ones are really unreachable. */
+    /**
+     * If no node from this side of the partition has come back online in the log for this long, the remaining nodes are
+     * really unreachable.
+     */
     private static final long MAX_GAP_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final MachineContext context;
 
-    /** The nodes that were cut off together with this one, and that the log still has offline. They count as online while they keep returning. */
+    /**
+     * The nodes that were on this node's side of a partition and are still offline in the log. They count as online as
+     * long as nodes from this side keep returning.
+     */
     private final Set<NodeId> awaited = new HashSet<>();
 
-    /** The nodes that this one had lost while the log has them online. If the log loses them all, this node was on the side of the quorum. */
+    /**
+     * The nodes that this node had lost although they are online in the log. If the log marks them all as lost, this
+     * node was on the side with the quorum.
+     */
     private final Set<NodeId> otherSide = new HashSet<>();
 
     private long healedNanos;
@@ -37,12 +46,12 @@ final class QuorumReturn {
     private long repairedNanos;
     private long rejoinedNanos;
 
-    /** What an update has found. */
+    /** The change of the quorum that an update has found. */
     enum Change {
         NONE,
-        /** The quorum is back after no more than an election takes. */
+        /** The quorum is back after no longer than an election takes. */
         ELECTED,
-        /** The quorum is back after a longer time, as at the end of a partition. */
+        /** The quorum is back after a longer time, as when a partition has healed. */
         REJOINED
     }
 
@@ -78,12 +87,18 @@ final class QuorumReturn {
         return context.nanos() - repairedNanos < 0;
     }
 
-    /** Returns whether it has just returned after more than an election, so that any state in the log may be outdated. */
+    /**
+     * Returns true if the quorum has just returned after a gap longer than an election, so that any node state in the
+     * log may be outdated.
+     */
     boolean isRejoining() {
         return context.nanos() - rejoinedNanos < 0;
     }
 
-    /** Call before the failure decisions are taken over. */
+    /**
+     * Updates the nodes from this side of a partition whose return is awaited. Call before adopting the failure
+     * decisions.
+     */
     void updateOwnSide() {
         long now = context.nanos();
         List<NodeId> lost = isRejoining() ? context.lostOnlyHere() : List.of();
@@ -100,7 +115,7 @@ final class QuorumReturn {
             awaited.clear();
             otherSide.clear();
         } else if (isRejoining() || !context.isOnlineInLog(context.self())) {
-            // Losses that are recorded after the return of this node are news.
+            // Await only the losses that were recorded before this node returned. Later losses are real news.
             context.liveness().in(NodeState.ONLINE).stream()
                     .filter(this::isUnreachableInLog)
                     .forEach(awaited::add);
@@ -114,7 +129,10 @@ final class QuorumReturn {
                 .isPresent();
     }
 
-    /** Returns whether the failure decision on a node is probably outdated. */
+    /**
+     * Returns true if the failure decision for a node is probably outdated, because the node was on this node's side of
+     * a partition.
+     */
     boolean isAwaited(NodeId node) {
         return awaited.contains(node);
     }

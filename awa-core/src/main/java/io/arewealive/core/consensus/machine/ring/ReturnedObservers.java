@@ -10,23 +10,27 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Lets the leader disregard the losses that a node has observed while it was cut off itself. It reports them until it has connected to its neighbours
- * again, and two such reports would make a running node offline for all. Called from the node's loop only.
+ * Lets the leader disregard the losses that a node has observed while it was partitioned itself. The node keeps
+ * reporting those losses until it has reconnected to its neighbors, and two such reports would mark a running node as
+ * offline for the whole cluster. Called from the node's loop only.
  */
 final class ReturnedObservers {
-    /** How long a node that has returned may need for its connections. After a partition, many nodes need new ones at once. */
+    /**
+     * How long a node that has returned may need to reconnect. After a partition, many nodes need new connections at
+     * once.
+     */
     private static final long RECONNECT_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final MachineContext context;
 
-    /** When the log last had each node offline. */
+    /** The last time at which each node was offline according to the log. */
     private final Map<NodeId, Long> offlineNanos = new HashMap<>();
 
     ReturnedObservers(MachineContext context) {
         this.context = context;
     }
 
-    /** Records which nodes the log has offline. Every node does this, because it may become the leader. */
+    /** Records which nodes are offline according to the log. Every node does this, because it may become the leader. */
     void update() {
         long now = context.nanos();
         offlineNanos.values().removeIf(last -> now - last > RECONNECT_NANOS);
@@ -40,7 +44,10 @@ final class ReturnedObservers {
         }
     }
 
-    /** Returns whether a loss may date from an outage of its observer. The end of a process is certain. */
+    /**
+     * Returns true if a reported loss may stem from a recent outage of the observer itself. A reported process exit is
+     * always trusted.
+     */
     boolean mayBeFromOutage(NodeId observer, Observation observation) {
         return offlineNanos.containsKey(observer)
                 && NodeConditions.isUnreachable(observation.state(), observation.reason());

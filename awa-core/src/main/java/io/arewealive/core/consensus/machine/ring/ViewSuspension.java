@@ -23,12 +23,15 @@ import java.util.Optional;
  * change it. Called from the node's loop only.
  */
 final class ViewSuspension {
-    /** How long a view must be needed before it is resumed. A node that has just been upgraded appears with its former version for a moment. */
+    /**
+     * How long the view must be needed before it is resumed. The delay is needed because a node that has just been
+     * upgraded briefly appears with its previous version.
+     */
     private static final long RESUME_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final MachineContext context;
 
-    /** What the channel was told last; empty if the view has never been suspended. */
+    /** The last announcement to the network channel; empty if the view has never been suspended. */
     private Optional<Announcement> announced = Optional.empty();
 
     private Optional<Long> resumeNanos = Optional.empty();
@@ -39,12 +42,18 @@ final class ViewSuspension {
         this.context = context;
     }
 
-    /** Returns whether {@link #update} has anything to do in a small cluster. */
+    /**
+     * Returns true if the view has ever been suspended. Only then does {@link #update} have anything to do in a small
+     * cluster.
+     */
     boolean wasEverSuspended() {
         return announced.isPresent();
     }
 
-    /** Decides again, and passes changed addresses on. They are also needed after a resumption, until the views have merged. */
+    /**
+     * Suspends or resumes the view as needed, and passes changed node addresses to the channel. The channel also needs
+     * them after the view is resumed, until the views have merged.
+     */
     void update() {
         TableView table = context.state().table().view();
         if (canDoWithoutView(table.nodes()) && !findsNoNode() && !missesUnlistedLeader()) {
@@ -61,14 +70,18 @@ final class ViewSuspension {
                 Optional.of(new Announcement(table.hash(), context.topology().isViewSuspended()));
         if ((context.topology().isViewSuspended() || announced.isPresent()) && !announced.equals(current)) {
             announced = current;
-            // First, because a starting node would otherwise begin to ask all addresses for a view.
+            // Emit the addresses before other effects, because a starting node would otherwise begin to ask all
+            // addresses for a view.
             context.outbox()
                     .emitFirst(new Effect.SetMemberAddresses(
                             addressesOf(table.nodes()), context.topology().isViewSuspended()));
         }
     }
 
-    /** The table may be so old that only the search for a view, at the configured addresses, finds the cluster. */
+    /**
+     * Returns true if this node has reached no other node since startup. Its node table may be so old that only a
+     * JGroups search at the configured addresses finds the cluster.
+     */
     private boolean findsNoNode() {
         return !context.member().isCaughtUp()
                 && !context.raft().quorum()
@@ -96,7 +109,10 @@ final class ViewSuspension {
         return capable > context.tuning().sizes().view() && !context.discovery().monitorsAllNodes();
     }
 
-    /** The log counts first, because the facts of a distant node may be those of its previous start. */
+    /**
+     * Returns true if another node is known to run a version that needs the view. A version recorded in the log takes
+     * precedence, because the facts of a distant node may date from before its last restart.
+     */
     private boolean needsView(NodeId node) {
         return !node.equals(context.self())
                 && (context.state().hasRecordedProtocol(node)

@@ -1,4 +1,4 @@
-/** Failure detection in a large cluster, where each node monitors only its neighbours. */
+/** Failure detection in a large cluster, where each node monitors only its neighbors. */
 @NullMarked
 package io.arewealive.core.consensus.machine.ring;
 

@@ -35,9 +35,11 @@ final class InstanceProblems {
     private Basis evaluated = new Basis(ChangeHash.EMPTY, 0, List.of(), 0);
 
     /**
-     * The inputs from which the history was last derived, which takes a pass over all events.
+     * The inputs from which the history of instances was last derived. They are kept because deriving it takes a pass
+     * over all events.
      *
-     * @param lastEvent 0 unless a departure is pending, because only then can an event matter without a change of the table
+     * @param lastEvent 0 unless a departure is pending, because only then can an event matter without a change of the
+     *     node table
      */
     private record Basis(ChangeHash table, long dismissed, List<Departure> departures, long lastEvent) {}
 
@@ -48,7 +50,10 @@ final class InstanceProblems {
         this.context = context;
     }
 
-    /** Adds the problems. A node that is still fetching the log would report those of the past. */
+    /**
+     * Adds the problems about missing instances. Adds nothing while this node is still fetching the log, because it
+     * would report past problems.
+     */
     void addTo(List<Problem> found, List<NodeStatus> nodes) {
         if (!context.member().isCaughtUp()) {
             return;

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports the two essential facts about the replicated log: its leader, and whether there is a quorum. Called from the node's loop only. */
+/**
+ * Publishes a local event when the Raft leader changes, and when the quorum is lost or restored. Called from the node's
+ * loop only.
+ */
 public final class LogNotices {
 
     private static final long QUORUM_HOLD_NANOS = Duration.ofSeconds(2).toNanos();
@@ -28,7 +31,7 @@ public final class LogNotices {
         this.lastQuorumNanos = context.nanos();
     }
 
-    /** Reports a change of the leader once the name of the new one is known. */
+    /** Reports a leader change once the name of the new leader is known. */
     public void watchLeader() {
         Optional<NodeId> leader = context.raft().leader();
         boolean isUnnamed = leader.filter(id -> !id.equals(context.self())
@@ -50,8 +53,9 @@ public final class LogNotices {
     }
 
     /**
-     * Reports when the quorum is lost or restored. A change of the leader is not a loss: it counts only if no quorum is reachable or if it lasts.
-     * An alert follows when the quorum has been lost for as long as alerts for lost nodes are delayed.
+     * Reports when the quorum is lost or restored. A leader change alone is not reported: a loss counts only if too few
+     * voters are reachable, or if it lasts. An alert follows after the same delay that applies to alerts for lost
+     * nodes.
      */
     public void watchQuorum() {
         if (quorum.isPresent()) {

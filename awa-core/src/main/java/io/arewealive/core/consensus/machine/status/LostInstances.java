@@ -19,21 +19,25 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Pairs the instances that have gone with those that have joined, to find the losses without a replacement.
+ * Pairs departed instances with newly joined instances, to find the losses that have no replacement.
  *
- * <p>A clean stop takes a replacement, too. Otherwise the new instances of a rolling update would hide a crash directly after it.
+ * <p>A clean stop also uses up a replacement. Otherwise the new instances of a rolling update would hide a crash
+ * directly after the update.
  *
- * <p>An instance that stops within a minute of its join has replaced nothing. For example, the restart of a killed instance joins, fails in
- * the start of its application, and closes AWA.
+ * <p>An instance that stops within a minute of joining does not count as a replacement. For example, a killed instance
+ * restarts and joins, but its application fails during startup and closes AWA.
  */
 final class LostInstances {
     /** How long a loss is reported. */
     static final Duration SHOWN = Duration.ofMinutes(10);
 
-    /** How long before a departure its replacement may have joined. Instances that join within this time are peers, and do not replace each other. */
+    /**
+     * How long before a departure its replacement may have joined. Instances that join within this time of each other
+     * are peers, and do not replace each other.
+     */
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
-    /** Losses within this time have one cause, such as their host. */
+    /** Losses within this time of each other are assumed to have one cause, such as a failed host. */
     private static final Duration TOGETHER = Duration.ofSeconds(10);
 
     private final Map<NodeId, Instant> departed = new HashMap<>();
@@ -45,7 +49,11 @@ final class LostInstances {
     private Repetitions crashes = Repetitions.NONE;
     private Optional<Turnover> lastCrash = Optional.empty();
 
-    /** @param dismissed the number of the event up to which a loss counts as a clean stop */
+    /**
+     * Evaluates a history of arrivals and departures.
+     *
+     * @param dismissed the event number up to which losses have been dismissed, and count as clean stops
+     */
     LostInstances(List<Turnover> history, long dismissed) {
         history.stream()
                 .filter(each -> each.kind() == Turnover.Kind.LOST)
@@ -64,7 +72,7 @@ final class LostInstances {
         return lost.stream().filter(each -> isRecent(each, now)).toList();
     }
 
-    /** Returns the latest series of crashes. Those that happened together count once. */
+    /** Returns the latest series of crashes. Simultaneous crashes count as one. */
     Repetitions crashes() {
         return crashes;
     }
@@ -112,7 +120,8 @@ final class LostInstances {
         Optional<Turnover> replacement = takeReplacement(
                 departure, each -> isTimeKnown ? !isPeer(each, departure) : !isLostWith(each, departure), lost);
         replacement.ifPresent(each -> lossByReplacement.put(each.node(), departure));
-        // A deployment starts the new instance first, and may then kill the former one.
+        // Do not count the loss as a crash if its replacement joined first, because a deployment starts the new
+        // instance and may then kill the old one.
         boolean isDeployment = isTimeKnown
                 && replacement
                         .filter(each -> each.time().isBefore(departure.time()))
@@ -123,7 +132,10 @@ final class LostInstances {
         }
     }
 
-    /** Takes the first instance that fits; without one, the departure waits in a queue. */
+    /**
+     * Takes the first matching spare instance as the replacement for a departure. If there is none, adds the departure
+     * to the waiting queue.
+     */
     private Optional<Turnover> takeReplacement(Turnover departure, Predicate<Turnover> fits, Deque<Turnover> waiting) {
         Optional<Turnover> found = spare.stream()
                 .filter(each -> each.time().plus(OVERLAP).isAfter(departure.time()))

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reports packages that fail again and again, although they run whenever a console polls. Called from the node's loop only. */
+/**
+ * Reports failover packages that crash repeatedly, even though they are running whenever a monitoring system polls.
+ * Called from the node's loop only.
+ */
 final class PackageCrashes {
     private static final Set<String> FAILED = Set.of("failing", "failed");
     private static final Set<String> RUNNING = Set.of("running", "degraded");
 
-    /** When each package that runs now has failed after a successful start. */
+    /** For each package that is currently running, the series of its failures after a successful start. */
     private final Map<String, Repetitions> crashes = new TreeMap<>();
 
     private long evaluatedEvent;
@@ -59,7 +62,7 @@ final class PackageCrashes {
                 }
             }
         }
-        // Other states have problems of their own.
+        // Keep only the running packages, because the other states are reported by their own problems.
         crashes.keySet().removeIf(name -> !"running".equals(states.get(name)));
     }
 }

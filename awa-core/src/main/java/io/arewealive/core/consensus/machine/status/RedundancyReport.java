@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports in advance which node's loss would stop the cluster, and how to prevent that. This is information and not a warning, because a cluster
- * that runs as designed has no problem. Called from the node's loop only.
+ * Reports in advance which node's loss would stop the cluster, and how to prevent that. This is only information, not a
+ * warning, because a cluster that runs as designed has no problem. Called from the node's loop only.
  */
 final class RedundancyReport {
 
@@ -28,7 +28,10 @@ final class RedundancyReport {
         this.context = context;
     }
 
-    /** Returns the hint; empty if the voters allow the loss of any single node. {@code TwoNodeQuorum} reports problems of the tie-breaker. */
+    /**
+     * Returns a hint about missing redundancy; empty if the cluster survives the loss of any single node. {@code
+     * TwoNodeQuorum} reports problems of the tie-breaker.
+     */
     Optional<Problem> hint() {
         Membership membership = context.raft().membership();
         if (membership.usesDatabase()) {
@@ -47,7 +50,10 @@ final class RedundancyReport {
         return voters.size() == 1 ? forSingleVoter(needed.get(0)) : forBareMajority(voters, needed);
     }
 
-    /** Returns why writes are not stored in the database, although this node wants that. */
+    /**
+     * Returns why the latest writes are not stored in the database, although this node is configured to store them
+     * there.
+     */
     Optional<Problem> databaseProblem() {
         if (context.raft().membership().usesDatabase()) {
             return context.raft().database().isLate() && context.discovery().isReached()
@@ -91,7 +97,10 @@ final class RedundancyReport {
         return working.size() > quorum ? Stream.empty() : working.stream();
     }
 
-    /** The log counts, too, because the state of a distant node may be outdated here. */
+    /**
+     * Returns true if a node is online and can write its log. In a large cluster it must also be online in the log,
+     * because this node's view of a distant node may be outdated.
+     */
     static boolean works(MachineContext context, NodeId id) {
         return context.isOnline(id)
                 && context.peers().canWrite(id)
@@ -127,7 +136,8 @@ final class RedundancyReport {
                 .toList();
         long couldVote = others.stream().filter(node -> node.votes().mayVote()).count();
         if (couldVote >= 2 && context.tuning().votersMax() > 1) {
-            return duringChange(List.of(voter)); // they become voters as soon as they have caught up
+            // The other nodes become voters as soon as they have caught up, so the risk is temporary.
+            return duringChange(List.of(voter));
         }
         String name = context.nameOf(voter);
         if (rows.size() <= 1) {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Publishes the snapshot that other threads read. Called from the node's loop only. */
+/** Publishes the status snapshot that other threads read. Called from the node's loop only. */
 public final class SnapshotPublisher implements MachinePart {
 
     /** The publication interval for changes that are not urgent. */
@@ -70,7 +70,7 @@ public final class SnapshotPublisher implements MachinePart {
 
     private Map<NodeId, Long> packageHosts() {
         Map<NodeId, Long> hosts = new HashMap<>();
-        if (context.setup().runsPackages()) { // no other node needs them
+        if (context.setup().runsPackages()) { // only nodes that run failover packages need to know the package hosts
             context.peers()
                     .reports()
                     .forEach(report ->

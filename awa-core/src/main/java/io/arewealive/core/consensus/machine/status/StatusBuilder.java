@@ -31,7 +31,10 @@ import java.util.Set;
 /** Builds the cluster status as observed by this node. Called from the node's loop only. */
 public final class StatusBuilder {
 
-    /** Allows for the time in which the nodes learn of a new quorum, and for small clock offsets. */
+    /**
+     * A tolerance around the return of the quorum, for the time that the nodes need to learn of it and for small clock
+     * offsets.
+     */
     private static final long ELECTION_MILLIS = 2_000;
 
     private final MachineContext context;
@@ -63,7 +66,7 @@ public final class StatusBuilder {
         return status(nodes, nodes);
     }
 
-    /** Determines the highest version of the table that any node reports. */
+    /** Determines the highest node table version that any node reports. */
     void findHighestVersion() {
         highestReportedVersion = context.peers().reports().stream()
                 .mapToLong(report -> report.facts().version())
@@ -71,7 +74,7 @@ public final class StatusBuilder {
                 .orElse(0);
     }
 
-    /** Updates that version after the facts of these nodes may have changed. */
+    /** Raises the highest reported node table version after the facts of the given nodes may have changed. */
     void raiseHighestVersion(Set<NodeId> nodes) {
         for (NodeId node : nodes) {
             long version = context.peers().factsOf(node).map(NodeFacts::version).orElse(0L);
@@ -192,14 +195,18 @@ public final class StatusBuilder {
                 source.flatMap(Source::time));
     }
 
-    /** An absent node holds back new formats, also if only other nodes have heard it. One that is online is about to report its version. */
+    /**
+     * Returns the protocol version recorded in the log for a node that is not online. It is shown because an absent
+     * node holds back new formats, even if only other nodes have heard from it. An online node is about to report its
+     * version itself.
+     */
     private Optional<Integer> recordedProtocol(NodeId id, NodeState state) {
         return state != NodeState.ONLINE && context.state().hasRecordedProtocol(id)
                 ? Optional.of(context.state().protocol(id))
                 : Optional.empty();
     }
 
-    /** The node from which the state of a distant node comes, and the time at which that node last vouched for it. */
+    /** The node that supplied the state of a distant node, and the time at which it last confirmed that state. */
     private record Source(NodeId node, Optional<Instant> time) {}
 
     private Optional<Source> sourceOf(NodeId id) {
@@ -217,8 +224,8 @@ public final class StatusBuilder {
     }
 
     /**
-     * Returns when a node entered its state: when the cluster recorded it, which is the same on all nodes, or, if it has not, when this node
-     * observed it.
+     * Returns when a node entered its state. This is the time that the cluster has recorded, which is the same on all
+     * nodes, or else the time at which this node observed the change.
      */
     private Instant since(NodeId id, NodeState state, long sawMillis) {
         boolean mayDiffer = !context.member().isCaughtUp() || presence.hasChangedWithoutQuorum(id);

@@ -98,7 +98,9 @@ public final class StatusProblems {
     /** Records a refused message. Returns a line for the log if one is due. */
     public Optional<String> refused(String from, String why) {
         if (RefusalCause.of(why) == RefusalCause.BUSY && context.clock().hasJustResumed()) {
-            return Optional.empty(); // the kernel has queued the attempts of healthy peers during the hang
+            // Ignore connections refused as busy right after a hang, because the kernel has queued the attempts of
+            // healthy peers meanwhile.
+            return Optional.empty();
         }
         return refusedPeers.add(from, why, context.nanos());
     }
@@ -108,7 +110,8 @@ public final class StatusProblems {
         addLocalProblems(found);
         addClusterProblems(found, zones);
         if (found.stream().noneMatch(problem -> problem.code() == ProblemCode.NO_QUORUM)) {
-            // It precedes the other critical problems, because it names them as its causes.
+            // List stalled writes before the other critical problems, because the message names those problems as its
+            // causes.
             WriteStallDetector.problem(context).ifPresent(problem -> found.add(0, problem));
         }
         storeUsage.addTo(found);
@@ -116,7 +119,7 @@ public final class StatusProblems {
         twoNodeQuorum.problem().ifPresent(found::add);
         leaseChoice.problem().ifPresent(found::add);
         OverloadBackoff.problem(context).ifPresent(found::add);
-        boolean isMismatched = ownMismatch().isPresent(); // only once, because it visits all nodes
+        boolean isMismatched = ownMismatch().isPresent(); // computed once, because it visits all nodes
         nodes.forEach(node -> addNodeProblems(node, isMismatched, found));
         instanceProblems.addTo(found, nodes);
         packageCrashes.addTo(found, context.state().events(), Instant.ofEpochMilli(context.wallMillis()));
@@ -366,7 +369,7 @@ public final class StatusProblems {
                 : "start it at " + address + orDelete(node);
     }
 
-    /** A deletion is a write, which needs a quorum. */
+    /** Returns the advice to delete a node, or an empty string without a quorum, because a deletion is a write. */
     private String orDelete(NodeStatus node) {
         return quorum.isReachable()
                 ? "; if it will never return, delete it with: " + context.name(Remedies.deleteNode(node.name()))

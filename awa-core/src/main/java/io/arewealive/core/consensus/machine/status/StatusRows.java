@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The rows of all nodes in the status and in the summary of the log, in the order of the node table. Only rows that may have changed are built
- * again: those that {@link StatusChanges} names, and those of this node, the monitored nodes and the nodes with a problem. Called from the node's
- * loop only.
+ * Caches the rows of all nodes for the status and the log summary, in the order of the node table. Only rows that may
+ * have changed are rebuilt: the rows that {@link StatusChanges} names, and the rows of this node, the monitored nodes
+ * and the nodes with a problem. Called from the node's loop only.
  */
 final class StatusRows {
 
-    /** The maximum age of a reused row, of which only uptime, log position and the time of the report can be outdated. */
+    /** The maximum age of a reused row. Only its uptime, log position and report time can be outdated. */
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
 
     private record Row(Node node, NodeStatus status, LogMember member) {}
@@ -100,7 +100,10 @@ final class StatusRows {
         return built;
     }
 
-    /** Brings the rows into the order of the node table, builds those that are new or edited there, and returns their nodes. */
+    /**
+     * Sorts the rows like the node table, and builds the rows that are new or edited in that table. Returns the nodes
+     * of those rows.
+     */
     private Set<NodeId> arrange() {
         Set<NodeId> edited = new HashSet<>();
         Map<NodeId, Row> former = new HashMap<>();

@@ -17,7 +17,10 @@ final class StoreUsage {
 
     private static final int WARNING_PERCENT = 80;
 
-    /** A warning lasts until the usage falls below this, so that a usage near the threshold raises only one alert. */
+    /**
+     * A warning lasts until the usage falls below this percentage, so that a usage near the threshold raises only one
+     * alert.
+     */
     private static final int CLEARING_PERCENT = 75;
 
     private final MachineContext context;

@@ -19,18 +19,25 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Detects that the cluster has a quorum but commits nothing. Voters answer heartbeats without their disks, so the quorum does not show this.
+ * Detects that the cluster has a quorum but commits nothing. Voters answer heartbeats without using their disks, so the
+ * quorum alone does not reveal such a stall.
  *
- * <p>The Raft leader measures how long its uncommitted entries have waited without any commit, and the other nodes take the result from the leader's
- * facts. The measurement continues across leader changes, but leaves out pauses of this process and periods without a quorum. Called from the node's
- * loop only.
+ * <p>The Raft leader measures how long its uncommitted entries have waited without any commit, and the other nodes take
+ * the result from the leader's facts. The measurement continues across leader changes, but leaves out pauses of this
+ * process and periods without a quorum. Called from the node's loop only.
  */
 public final class WriteStallDetector {
 
-    /** The default lease. After this time, the stored holders of leaderships may have stopped their work. */
+    /**
+     * The wait after which writes count as delayed. It equals the default lease, after which the recorded holders of
+     * leaderships may have stopped their work.
+     */
     private static final Duration DELAY = Duration.ofSeconds(2);
 
-    /** Longer than the time after which a disk counts as hung, so that a leader with a hung disk is replaced first. */
+    /**
+     * The wait after which writes count as stalled. It exceeds the timeout for a hanging disk, so that a leader with a
+     * hanging disk is replaced first.
+     */
     private static final Duration STALL = Duration.ofSeconds(15);
 
     private final MachineContext context;
@@ -110,7 +117,10 @@ public final class WriteStallDetector {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /** Ignores a reported stall if this node has since seen a later commit. */
+    /**
+     * Returns the write progress that the leader reports. A reported stall is ignored if this node has since seen a
+     * later commit.
+     */
     private Optional<WriteProgress> reportedByLeader() {
         if (!context.raft().quorum()) {
             return Optional.empty();
@@ -119,7 +129,10 @@ public final class WriteStallDetector {
         return facts.map(leader -> leader.applied() >= commit ? leader.writeProgress() : WriteProgress.NORMAL);
     }
 
-    /** Returns the problem for the status. It is only information until the writes have stalled. */
+    /**
+     * Returns the problem for delayed or stalled writes. Delayed writes are only informational, and stalled writes are
+     * critical.
+     */
     static Optional<Problem> problem(MachineContext context) {
         WriteProgress progress = context.member().writeProgress();
         if (progress == WriteProgress.NORMAL) {

@@ -68,7 +68,10 @@ record ZoneReport(MachineContext context) {
         return nodes.map(context::nameOf).sorted().toList();
     }
 
-    /** Like the hints of {@link RedundancyReport}, these are no warnings. */
+    /**
+     * Returns a hint for each zone whose loss would block writes. Like the hints of {@link RedundancyReport}, these are
+     * not warnings.
+     */
     List<Problem> hints(List<ZoneStatus> zones) {
         String remedy = context.raft().membership().usesDatabase()
                 ? "run an instance in another zone"

@@ -22,28 +22,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Arranges the observers of a large cluster in {@link Tiers}, each of which pulls the log from the one above, so that no node serves many others. The
- * first tier pulls from the voters other than the leader.
+ * Arranges the observers of a large cluster in {@link Tiers}, so that no node serves the log to many others. Each tier
+ * pulls the log from the tier above, and the first tier pulls from the voters other than the leader.
  *
- * <p>The observers are ordered by the time since which the log has them online. A new or unstable node thus serves nobody, and its arrival
- * changes nothing for the others. All nodes derive the same tiers from the log. Called from the node's loop only.
+ * <p>The observers are ordered by how long they have been online according to the log. A new or unstable node therefore
+ * serves nobody, and its arrival changes nothing for the other nodes. All nodes derive the same tiers from the log.
+ * Called from the node's loop only.
  */
 public final class PullTree {
 
     private static final int MAX_ROUTINE_BYTES = 8_192;
 
-    /** For how long the tiers ignore a new leader. Its predecessor would serve from then on, although the log may not have its failure yet. */
+    /**
+     * How long the tiers ignore a leader change. The previous leader would otherwise start serving observers at once,
+     * although the log may not show its failure yet.
+     */
     private static final long NEW_LEADER_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final MachineContext context;
 
-    /** Empty if there is no tree. */
+    /** The current tiers; empty if the cluster uses no pull tree. */
     private Optional<Tiers> tiers = Optional.empty();
 
-    /** The nodes from which this one would pull as an observer. */
+    /** The nodes from which this node would pull the log as an observer. */
     private List<NodeId> assigned = List.of();
 
-    /** What the tiers were derived from; empty if there is no tree. */
+    /** The inputs from which the tiers were derived; empty if the cluster uses no pull tree. */
     private Optional<Basis> basis = Optional.empty();
 
     private Optional<NodeId> latestLeader = Optional.empty();
@@ -58,7 +62,9 @@ public final class PullTree {
         this.context = context;
     }
 
-    /** Returns whether an entry only renews leases. Only its author and the voters need it at once. */
+    /**
+     * Returns true if an entry only renews leases. Only the voters and the entry's author need such an entry at once.
+     */
     public static boolean isRoutine(Entry entry) {
         if (entry.kind() != Entry.Kind.COMMAND || entry.payload().length() > MAX_ROUTINE_BYTES) {
             return false;
@@ -66,11 +72,14 @@ public final class PullTree {
         try {
             return Envelope.decode(entry.payload()).command().isRenewal();
         } catch (WireException e) {
-            return false; // written by a newer version; this is handled when the entry is applied
+            return false; // A newer version wrote the entry. The error is handled when the entry is applied.
         }
     }
 
-    /** Arranges the tiers and tells Raft which nodes this one prefers. Call after a change of the failure decisions, the voters or the leader. */
+    /**
+     * Arranges the tiers and tells Raft from which nodes this node prefers to pull. Call after a change of the failure
+     * decisions, the voters or the leader.
+     */
     public void update() {
         if (context.isLeader()) {
             tiers.ifPresent(this::notifyOrphans);
@@ -101,7 +110,10 @@ public final class PullTree {
         }
     }
 
-    /** Returns the leader that does not serve observers. */
+    /**
+     * Returns the leader to exclude from serving observers. Shortly after a leader change, this is still the previous
+     * leader.
+     */
     private Optional<NodeId> settledLeader() {
         Optional<NodeId> leader = context.member().leaderContact().map(LocalMember.LeaderContact::leader);
         if (!leader.equals(latestLeader)) {
@@ -137,7 +149,10 @@ public final class PullTree {
         return context.isOnlineInLog(node) && context.state().protocol(node) >= Protocol.IDLE_PULLS;
     }
 
-    /** Notifies the nodes whose upstream node has been lost since the last update. They would learn of it only from that node, or by a timeout. */
+    /**
+     * Notifies the observers whose upstream node has been lost since the last update. They would otherwise learn of the
+     * loss only from that node, or by a timeout.
+     */
     private void notifyOrphans(Tiers former) {
         Set<NodeId> lost = Stream.concat(former.voters().stream(), former.observers().stream())
                 .filter(node -> !context.isOnlineInLog(node))

@@ -10,23 +10,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Divides observers into tiers, and assigns to each one the nodes of the tier above from which it pulls the log.
+ * Divides observers into tiers, and assigns each observer the nodes in the tier above from which it pulls the log.
  *
- * <p>The assignment uses rendezvous hashing, so that the loss of a node moves few others, with a limit on the load of each node (Mirrokni, Thorup and
- * Zadimoghaddam, "Consistent Hashing with Bounded Loads", 2016). The observers choose in their order, so a later one never moves an earlier one.
+ * <p>The assignment uses rendezvous hashing, so that the loss of a node reassigns few observers, with a limit on the
+ * load of each node (Mirrokni, Thorup and Zadimoghaddam, "Consistent Hashing with Bounded Loads", 2016). The observers
+ * choose in list order, so a later observer never displaces an earlier one.
  *
  * @param voters the voters that serve the first tier
- * @param observers the observers, beginning with those of the first tier
+ * @param observers the observers, beginning with the first tier
  */
 record Tiers(List<NodeId> voters, List<NodeId> observers, int firstTierSize) {
 
-    /** How many times as large as its predecessor each further tier is. */
+    /** The factor by which each tier is larger than the tier above. */
     private static final int FAN_OUT = 4;
 
-    /** How many nodes an observer serves at most. Each one costs it a message per second. */
+    /** The maximum number of nodes that an observer serves. Each served node costs it one message per second. */
     private static final int MAX_SERVED = FAN_OUT + 1;
 
-    /** A range of the observers, and the nodes that serve it. */
+    /** A range of the observer list, and the nodes in the tier above that serve it. */
     private record Tier(List<NodeId> above, int start, int size) {
         int end() {
             return start + size;
@@ -37,7 +38,10 @@ record Tiers(List<NodeId> voters, List<NodeId> observers, int firstTierSize) {
         }
     }
 
-    /** Returns the node from which an observer pulls, followed by its substitute. An observer that is not listed counts as the last one. */
+    /**
+     * Returns the node from which an observer pulls, followed by its fallback. An observer that is not listed is
+     * treated as the last observer.
+     */
     List<NodeId> upstreamsOf(NodeId observer) {
         int listed = observers.indexOf(observer);
         int index = listed >= 0 ? listed : observers.size();
@@ -93,7 +97,10 @@ record Tiers(List<NodeId> voters, List<NodeId> observers, int firstTierSize) {
         return upstreams;
     }
 
-    /** Adds an observer to the load of its best node that has room. Returns the index of that node, or -1 if the tier above is empty. */
+    /**
+     * Assigns an observer to the best-ranked node in the tier above that has spare capacity. Returns the index of that
+     * node, or -1 if the tier above is empty.
+     */
     private static int assign(NodeId observer, Tier tier, int[] loads) {
         int maxLoad = tier.maxLoad();
         int best = -1;

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries the periodic messages between the observers and the leader over the connections of the {@link PullTree} while the
- * view is suspended, so that the leader needs no connection to most nodes. Each node passes them to the node from which
- * it pulls the log, and a reply returns on the same path. Called from the node's loop only.
+ * Carries the periodic messages between the observers and the leader over the connections of the {@link PullTree} while
+ * the view is suspended, so that the leader needs no connection to most nodes. Each node passes a message to the node
+ * from which it pulls the log, and the reply returns on the same path. Called from the node's loop only.
  */
 public final class TreeRouting {
     private final MachineContext context;
 
-    /** The node that this one has last asked for entries. */
+    /** The node from which this node last pulled log entries. */
     private Optional<NodeId> upstream = Optional.empty();
 
     /** The path of the message that is being handled; empty if it came directly. */
@@ -37,7 +37,7 @@ public final class TreeRouting {
         this.context = context;
     }
 
-    /** Sends a message of Raft, and learns from its pulls where the tree leads. */
+    /** Sends a Raft message. The receiver of a pull request is remembered as the next hop toward the leader. */
     public void sendRaft(NodeId to, RaftMessage message) {
         if (message instanceof RaftMessage.Pull) {
             upstream = Optional.of(to);
@@ -48,7 +48,10 @@ public final class TreeRouting {
         }
     }
 
-    /** Sends a message toward the leader. Returns false, and sends nothing, if this node has no other way to it than the direct one. */
+    /**
+     * Sends a message toward the leader through the tree. Returns false, and sends nothing, if this node has only the
+     * direct route to the leader.
+     */
     public boolean sendUpward(Message message, boolean isUrgent) {
         Optional<NodeId> next = nextHop();
         next.ifPresent(node -> context.send(
@@ -74,7 +77,7 @@ public final class TreeRouting {
                 && !context.raft().leader().equals(Optional.of(node)));
     }
 
-    /** Answers the message that is being handled, in the way in which it has come. */
+    /** Replies to the message that is being handled, along the path on which it arrived. */
     public void reply(NodeId to, Message message) {
         if (arrivalPath.isEmpty()) {
             context.send(to, message);
@@ -88,7 +91,7 @@ public final class TreeRouting {
         context.send(path.get(last), new RoutedMessage.FromLeader(path.subList(0, last), message));
     }
 
-    /** Passes a message on, or to the handler if this node is its destination. */
+    /** Forwards a routed message, or passes it to the handler if this node is its destination. */
     public void received(NodeId from, long incarnation, RoutedMessage routed, Handler handler) {
         if (routed instanceof RoutedMessage.ToLeader upward) {
             if (context.isLeader()) {
@@ -121,7 +124,10 @@ public final class TreeRouting {
                 || (message instanceof Message.Raft raft && raft.message() instanceof RaftMessage.Position);
     }
 
-    /** Leaves the tree if the path would become too long, as when observers pull along the ring, or would contain a loop. */
+    /**
+     * Forwards a message to the next hop toward the leader. The message goes directly to the leader if the path would
+     * contain a loop or become too long, as when observers pull along the ring.
+     */
     private void forward(RoutedMessage.ToLeader upward) {
         List<NodeId> path = new ArrayList<>(upward.path());
         path.add(context.self());
@@ -140,7 +146,7 @@ public final class TreeRouting {
         try {
             return Optional.of(MessageCodec.decode(routed.message()));
         } catch (WireException e) {
-            return Optional.empty(); // like a lost message
+            return Optional.empty(); // treat an unreadable message as lost
         }
     }
 }
