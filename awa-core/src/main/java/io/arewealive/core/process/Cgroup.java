@@ -17,8 +17,8 @@ record Cgroup(Path directory) {
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
     /**
-     * Creates a control group below that of this process. Returns empty if this process may not create one, or if the kernel (before 5.14)
-     * cannot kill it.
+     * Creates a control group below this process's own group. Returns empty if this process may not create one, or if
+     * the kernel (before 5.14) cannot kill a group.
      */
     static Optional<Cgroup> create(String name) {
         try {
@@ -53,7 +53,7 @@ record Cgroup(Path directory) {
                 return Optional.of(made);
             }
         } catch (IOException e) {
-            // not permitted
+            // creating a group is not permitted; clean up below
         }
         boolean unused = made.remove();
         return Optional.empty();
@@ -68,11 +68,11 @@ record Cgroup(Path directory) {
         try {
             Files.writeString(directory.resolve("cgroup.kill"), "1", US_ASCII);
         } catch (IOException e) {
-            // ProcessTree also kills them individually
+            // ignore, because ProcessTree also kills the processes individually
         }
     }
 
-    /** Removes the group if it contains no process. Returns whether it no longer exists. */
+    /** Removes the group if it contains no process. Returns true if the group no longer exists. */
     boolean remove() {
         try {
             Files.deleteIfExists(directory);

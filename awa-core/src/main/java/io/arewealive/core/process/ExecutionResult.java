@@ -14,7 +14,7 @@ import java.util.OptionalInt;
  */
 public record ExecutionResult(OptionalInt exitCode, String out, String err, Duration took, int survivors) {
 
-    /** Returns whether the program ended by itself with exit code 0. */
+    /** Returns true if the program exited on its own with exit code 0. */
     public boolean isSuccessful() {
         return exitCode.equals(OptionalInt.of(0));
     }

@@ -2,7 +2,7 @@ package io.arewealive.core.process;
 
 import io.arewealive.exec.Execution;
 
-/** Describes how a program ended, as the end of a sentence. */
+/** Describes the outcome of a program, as a phrase that completes a sentence. */
 public final class ExitDescriptions {
 
     private ExitDescriptions() {}
@@ -15,7 +15,7 @@ public final class ExitDescriptions {
         return outcome(execution) + lastLine(execution.err().isBlank() ? execution.out() : execution.err());
     }
 
-    /** Returns the same without the output. */
+    /** Like {@link #describe}, but without the program's output. */
     public static String outcome(Execution execution) {
         return switch (execution.outcome()) {
             case DONE -> "succeeded";

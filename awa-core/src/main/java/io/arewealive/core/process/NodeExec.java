@@ -35,7 +35,11 @@ public final class NodeExec implements Exec {
     private final Map<UUID, CompletableFuture<Execution>> attempts = new BoundedMap<>(MAX_HISTORY);
     private long last;
 
-    /** @param clock the wall clock, for the start times in the status */
+    /**
+     * Creates an instance with an empty history.
+     *
+     * @param clock the wall clock, for the start times in the status
+     */
     public NodeExec(Threads threads, ExecSettings settings, ProgramRunner runner, InstantSource clock) {
         this.threads = threads;
         this.settings = settings;
@@ -119,7 +123,10 @@ public final class NodeExec implements Exec {
         return run(what, job, true);
     }
 
-    /** Runs a program that runs repeatedly. The execution is not recorded, because it would displace all others. */
+    /**
+     * Runs a program without recording the execution. This is for programs that run repeatedly, which would displace
+     * all other executions from the history.
+     */
     public Execution runUnrecorded(String what, ProgramCall job) throws InterruptedException {
         return run(what, job, false);
     }

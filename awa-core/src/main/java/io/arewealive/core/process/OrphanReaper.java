@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Kills the programs that would survive this process, however it ends.
+ * Kills the programs that would outlive this process, however this process exits.
  *
- * <p>A shell beside this process does that when the pipe between them closes. It is started with the first program, and replaced when it
- * has ended or no longer reads. Thread-safe.
+ * <p>A helper shell kills them when the pipe between this process and the shell closes. The shell is started with the
+ * first program, and replaced when it has exited or no longer reads from the pipe. Thread-safe.
  */
 final class OrphanReaper implements AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(OrphanReaper.class);
 
-    /** The maximum number of lines that the shell has not read yet; the smallest pipe holds that many. */
+    /** The maximum number of lines that the shell has not read yet. Even the smallest pipe buffer holds that many. */
     private static final int MAX_UNREAD_LINES = 64;
 
     private static final int MAX_WAITS = 2_000;
@@ -47,7 +47,7 @@ final class OrphanReaper implements AutoCloseable {
         }
     }
 
-    /** Unregisters a program that has ended; processes that it left running are not killed. */
+    /** Unregisters a program that has exited; processes that it left running are not killed. */
     synchronized void unregister(String id) {
         if (running.remove(id)) {
             try {
@@ -64,7 +64,8 @@ final class OrphanReaper implements AutoCloseable {
         if (closed) {
             return;
         }
-        shell.ifPresent(Process::destroyForcibly); // a shell that is only slow would otherwise kill running programs
+        // Kill the old shell, because if it is merely slow, it would later kill running programs.
+        shell.ifPresent(Process::destroyForcibly);
         try {
             shell = Optional.of(shells.start(
                     "awa-reaper of " + node, OrphanReaper.class, "reaper.sh", "", ProcessBuilder.Redirect.PIPE));
@@ -88,10 +89,12 @@ final class OrphanReaper implements AutoCloseable {
         }
     }
 
-    /** Returns whether a running shell has accepted the line. */
+    /** Sends a line to the shell. Returns false if no running shell has accepted it. */
     private boolean send(String line) throws InterruptedException {
         if (shell.filter(process -> process.toHandle().isAlive()).isEmpty()) {
-            return false; // a running program may still hold the other end of the pipe
+            // Check that the shell is alive, because a write could still succeed while a running program holds the
+            // other end of the pipe.
+            return false;
         }
         try {
             InputStream read = shell.get().getInputStream();
@@ -105,7 +108,7 @@ final class OrphanReaper implements AutoCloseable {
                 Thread.sleep(1);
             }
         } catch (IOException e) {
-            // the shell has ended
+            // the shell has exited
         }
         return false;
     }
@@ -124,7 +127,7 @@ final class OrphanReaper implements AutoCloseable {
             try (OutputStream pipe = process.getOutputStream()) {
                 pipe.flush();
             } catch (IOException e) {
-                // the shell has already ended
+                // the shell has already exited
             }
         });
         shell = Optional.empty();

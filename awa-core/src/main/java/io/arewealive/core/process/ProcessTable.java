@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The processes of this host at one moment, by their ids. On Linux they are read from {@code /proc}, because the methods of {@link
- * ProcessHandle} do not return as long as the number of processes keeps growing. Elsewhere these methods are used.
+ * A snapshot of the processes on this host, by process id. On Linux they are read from {@code /proc}, because the
+ * methods of {@link ProcessHandle} do not return as long as the number of processes keeps growing. Other systems use
+ * those methods.
  */
 public final class ProcessTable {
 
@@ -27,7 +28,7 @@ public final class ProcessTable {
 
     private final Map<Long, Entry> entries = new LinkedHashMap<>();
 
-    /** A process that has not ended. */
+    /** A process that has not exited. */
     private record Entry(long parent, long session) {}
 
     private ProcessTable() {}
@@ -49,12 +50,15 @@ public final class ProcessTable {
                                 Long.valueOf(process.getFileName().toString()), entry));
             }
         } catch (IOException | DirectoryIteratorException e) {
-            return table; // with the processes that were found
+            return table; // return the processes found so far
         }
         return table;
     }
 
-    /** Returns empty if the process has ended, even if its exit status has not been collected yet. */
+    /**
+     * Reads the entry of a process. Returns empty if the process has exited, even if its exit status has not been
+     * collected yet.
+     */
     private static Optional<Entry> find(Path process) {
         try {
             String line = Files.readString(process.resolve("stat"), ISO_8859_1);
@@ -72,7 +76,9 @@ public final class ProcessTable {
         return read().entries.keySet().stream().flatMap(pid -> ProcessHandle.of(pid).stream());
     }
 
-    /** Returns the process, its descendants, and the other members of its session, as far as they have not ended. */
+    /**
+     * Returns the process, its descendants and the other members of its session, excluding processes that have exited.
+     */
     Set<Long> familyOf(long pid) {
         Map<Long, List<Long>> children = new LinkedHashMap<>();
         entries.forEach((each, entry) -> children.computeIfAbsent(entry.parent(), unused -> new ArrayList<>())
@@ -94,7 +100,10 @@ public final class ProcessTable {
         return found;
     }
 
-    /** Returns the processes whose environment contains this variable, given as NAME=VALUE, except for those that are known already. */
+    /**
+     * Returns the processes whose environment contains this variable, given as NAME=VALUE, excluding the known
+     * processes.
+     */
     Set<Long> withVariable(String variable, Set<Long> known) {
         Set<Long> found = new HashSet<>();
         for (long pid : entries.keySet()) {
@@ -110,7 +119,7 @@ public final class ProcessTable {
             String environment = Files.readString(PROC.resolve(pid + "/environ"), ISO_8859_1);
             return ("\0" + environment).contains("\0" + variable + "\0");
         } catch (IOException e) {
-            return false; // it has ended, belongs to another user, or this is not Linux
+            return false; // the process has exited or belongs to another user, or this is not Linux
         }
     }
 }

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Finds and kills all processes that a program has started: those with its marker in their environment, those in its session, and its
- * descendants.
+ * Finds and kills all processes that a program has started: the processes with its marker in their environment, the
+ * processes in its session, and its descendants.
  *
- * <p>A process can escape each of these criteria, but hardly all of them. Only a control group ({@link Cgroup}) reliably contains every
- * process.
+ * <p>A process can escape each of these criteria, but hardly all of them. Only a control group ({@link Cgroup})
+ * reliably contains every process.
  */
 final class ProcessTree {
 
@@ -23,7 +23,11 @@ final class ProcessTree {
     private final Optional<Cgroup> group;
     private final LongSupplier nanos;
 
-    /** @param mark NAME=VALUE, as contained in the environment of the first process */
+    /**
+     * Creates the tree of a started program.
+     *
+     * @param mark NAME=VALUE, as contained in the environment of the first process
+     */
     ProcessTree(String mark, ProcessHandle first, Optional<Cgroup> group, LongSupplier nanos) {
         this.marker = mark;
         this.first = first;
@@ -32,7 +36,8 @@ final class ProcessTree {
     }
 
     /**
-     * Ends all processes: first requests their termination, if there is time for that, and then kills them repeatedly until none is left.
+     * Stops all processes: first asks them to terminate, if there is time for that, and then kills them repeatedly
+     * until none is left.
      *
      * @param asked how long the processes may take to terminate by themselves
      * @param most the time limit for the whole operation

@@ -11,15 +11,16 @@ import java.util.Optional;
  *
  * @param argv the program and its arguments, which are not interpreted by a shell
  * @param user the user to run as; empty for the user of this process
- * @param directory the working directory; empty for that of this process
- * @param environment variables that are added to those of this process. AWA's own settings are not inherited, because some are secrets
+ * @param directory the working directory; empty for the working directory of this process
+ * @param environment variables that are added to the environment of this process. AWA's own settings are not inherited,
+ *     because some are secrets
  * @param timeout the time after which the program and all processes that it started are killed
  * @param mayLeaveProcesses whether processes that it started may keep running after it has succeeded
  * @param input the text for its standard input
- * @param isOfPackage whether it belongs to a failover package. Packages have their own capacity, so that slow checks never delay the
- *     monitoring of a package
- * @param startsNoPrograms whether the program is known to start no other programs, so that no output has to be relayed for processes it leaves
- *     running
+ * @param isOfPackage whether it belongs to a failover package. Packages have their own capacity, so that slow checks
+ *     never delay the monitoring of a package
+ * @param startsNoPrograms whether the program is known to start no other programs, so that no output has to be relayed
+ *     for processes it leaves running
  */
 public record ProgramCall(
         List<String> argv,

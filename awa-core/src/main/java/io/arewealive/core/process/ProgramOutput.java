@@ -27,7 +27,7 @@ final class ProgramOutput {
         this.in = in;
     }
 
-    /** Reads until no process can write any more. */
+    /** Reads the output until every process has closed the stream. */
     void read() {
         byte[] piece = new byte[MAX_KEPT_BYTES];
         try (in) {

@@ -29,8 +29,8 @@ import java.util.function.LongSupplier;
 /**
  * Runs programs, each in its own session, and kills the processes that they leave behind.
  *
- * <p>If this process is killed, a shell beside it does that; see {@link OrphanReaper}. At most 64 programs run at the same time, plus 64
- * for failover packages. Thread-safe; the calling thread waits for the program.
+ * <p>If this process is killed, a helper shell kills the programs; see {@link OrphanReaper}. At most 64 programs run at
+ * the same time, plus 64 for failover packages. Thread-safe; the calling thread waits for the program.
  */
 public final class ProgramRunner implements AutoCloseable {
 
@@ -41,7 +41,7 @@ public final class ProgramRunner implements AutoCloseable {
     public static final String GROUP_VARIABLE = "AWA_RUN_GROUP";
 
     private static final int MAX_PROGRAMS = 64;
-    /** The minimum interval between the starts of two programs, except those of packages. */
+    /** The minimum interval between the starts of two programs. Programs of failover packages are exempt. */
     private static final Duration START_INTERVAL = Duration.ofMillis(25);
 
     private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(1);
@@ -49,11 +49,13 @@ public final class ProgramRunner implements AutoCloseable {
     private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(200);
 
     /**
-     * Joins the control group, gives up the protection that the systemd drop-in grants the server, and switches to another user, before it executes the program.
+     * The shell script that starts a program. Before it executes the program, it joins the control group, gives up the
+     * OOM and priority protection that the systemd drop-in grants the server, and switches to another user.
      *
-     * <p>Java closes the pipes of a process when the process ends. Processes that the program has left running would then be killed by
-     * their next line of output. Therefore they write to a relay, which stores the beginning of the output in a file and discards the rest.
-     * It does not keep the arguments of this shell, or a search for the program would find it.
+     * <p>Java closes the pipes of a process when the process exits. Processes that the program has left running would
+     * then be killed by their next line of output. They therefore write to a relay process, which stores the beginning
+     * of the output in a file and discards the rest. The relay does not keep the arguments of this shell, because a
+     * search for the program in the process list would otherwise find the relay.
      */
     private static final String START_SCRIPT = """
             [ -z "$1" ] || echo $$ >"$1"
@@ -86,7 +88,7 @@ public final class ProgramRunner implements AutoCloseable {
     private final Set<ProcessTree> running = ConcurrentHashMap.newKeySet();
     private final Semaphore permits = new Semaphore(MAX_PROGRAMS);
     private final Semaphore packagePermits = new Semaphore(MAX_PROGRAMS);
-    /** The control groups of programs that left processes running; each is removed when its processes have ended. */
+    /** The control groups of programs that left processes running; each is removed when its processes have exited. */
     private final Set<Cgroup> nonEmptyGroups = ConcurrentHashMap.newKeySet();
 
     /** The ids of programs that could not be killed. */
@@ -110,7 +112,7 @@ public final class ProgramRunner implements AutoCloseable {
     }
 
     /**
-     * Runs a program and waits for its end.
+     * Runs a program and waits for it to exit.
      *
      * @throws IOException if no process can be created, and always on Windows
      * @throws IllegalArgumentException if a variable of the call is not valid in an environment
@@ -146,7 +148,8 @@ public final class ProgramRunner implements AutoCloseable {
     }
 
     /**
-     * Spreads the starts of programs. Many simultaneous starts would occupy all processors, and other nodes would consider this one lost.
+     * Waits so that program starts are spread over time. Many simultaneous starts would occupy all processors, and
+     * other nodes would consider this node lost.
      */
     private void awaitTurn() throws InterruptedException {
         long turn;
@@ -181,11 +184,8 @@ public final class ProgramRunner implements AutoCloseable {
             boolean ended = process.waitFor(job.timeout().toNanos(), TimeUnit.NANOSECONDS);
             OptionalInt exitCode = ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
             boolean stays = job.mayLeaveProcesses() && exitCode.equals(OptionalInt.of(0));
-            if (relays.isPresent()
-                    && ended
-                    && !(stays
-                            && job.isOfPackage())) { // clients are waiting for the package to start, so this does not
-                // wait for its output
+            // Wait for the relayed output, except after a package has started, because clients are waiting for it.
+            if (relays.isPresent() && ended && !(stays && job.isOfPackage())) {
                 relays.get().await(OUTPUT_TIMEOUT, nanos);
             }
             int left = stays ? 0 : processes.terminate(ended ? Duration.ZERO : TERMINATION_TIMEOUT, KILL_TIMEOUT);
@@ -199,7 +199,7 @@ public final class ProgramRunner implements AutoCloseable {
                     left);
         } catch (InterruptedException e) {
             if (killNow(processes) > 0) {
-                survivors.add(id); // the reaper shell kills them
+                survivors.add(id); // keep the program registered, so that the reaper shell kills the survivors
             }
             throw e;
         } finally {
@@ -219,7 +219,7 @@ public final class ProgramRunner implements AutoCloseable {
                     try (stream) {
                         stream.write(input.getBytes(UTF_8));
                     } catch (IOException e) {
-                        // the program has ended or does not read its input
+                        // the program has exited or does not read its input
                     }
                 })
                 .start();
@@ -279,10 +279,8 @@ public final class ProgramRunner implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        running.forEach(
-                ProcessTree
-                        ::kill); // signals all of them first, because finding the processes that each has left takes a
-        // while
+        // Signal all programs first, because finding the processes that each has left behind takes a while.
+        running.forEach(ProcessTree::kill);
         for (ProcessTree processes : running) {
             int unused = killNow(processes);
         }

@@ -21,7 +21,10 @@ record RelayedOutput(Path directory) implements AutoCloseable {
         return new RelayedOutput(Files.createTempDirectory("awa-run"));
     }
 
-    /** Waits until both streams have ended, up to the given time. They do not end while a process that was left running can still write. */
+    /**
+     * Waits up to the given time until both streams are closed. They stay open while a process that was left running
+     * can still write.
+     */
     void await(Duration most, LongSupplier nanos) throws InterruptedException {
         long began = nanos.getAsLong();
         while (!(hasEnded("1") && hasEnded("2")) && nanos.getAsLong() - began < most.toNanos()) {
@@ -66,7 +69,7 @@ record RelayedOutput(Path directory) implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // a relay has just created another file: a few bytes remain in the temporary directory
+            // ignore: a relay has just created another file, so a few bytes remain in the temporary directory
         }
     }
 }

@@ -8,8 +8,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * Rejects scripts that were saved in a format that the operating system cannot run. It would report a missing file, or run the script with
- * another interpreter.
+ * Rejects scripts that were saved in a format that the operating system cannot run. The system would report a missing
+ * file, or run the script with another interpreter.
  */
 public final class ScriptForm {
 

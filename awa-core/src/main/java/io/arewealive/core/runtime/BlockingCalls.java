@@ -13,13 +13,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Makes calls to a database or file server on a thread of their own. While a call is blocked, only the latest calls are queued.
- * Thread-safe.
+ * Makes blocking calls to a database or file server on a dedicated thread. While a call is blocked, the queue keeps
+ * only the most recent calls. Thread-safe.
  *
  * @param <T> the client that makes the calls
  */
 final class BlockingCalls<T> implements AutoCloseable {
-    /** A call without a result is abandoned after this time, whatever the database driver does. */
+    /** A call that has not returned after this time is abandoned, regardless of the database driver's own timeouts. */
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum number of abandoned calls whose threads are still running; while it is reached, no new calls are made. */
@@ -34,7 +34,11 @@ final class BlockingCalls<T> implements AutoCloseable {
     private Caller caller;
     private boolean closed;
 
-    /** @param opener creates a client; called again after a call that never returned */
+    /**
+     * Creates the first client and its executor.
+     *
+     * @param opener creates a client; called again after a call that never returned
+     */
     BlockingCalls(ThreadFactory threads, int maxQueued, Supplier<T> opener, Consumer<T> closer, LongSupplier nanos) {
         this.threads = threads;
         this.maxQueued = maxQueued;
@@ -62,7 +66,10 @@ final class BlockingCalls<T> implements AutoCloseable {
         closer.accept(caller.client);
     }
 
-    /** Unlike {@code DiscardOldestPolicy}, this does not try again if no thread can be created. */
+    /**
+     * Replaces the oldest queued call with a rejected call. Unlike {@code DiscardOldestPolicy}, this does not resubmit
+     * the call, which would loop if no thread can be created.
+     */
     private static void replaceOldest(Runnable call, ThreadPoolExecutor executor) {
         executor.getQueue().poll();
         executor.getQueue().add(call);
@@ -95,7 +102,7 @@ final class BlockingCalls<T> implements AutoCloseable {
             beganNanos = Optional.of(nanos.getAsLong());
         }
 
-        /** Returns whether the result is still expected. */
+        /** Marks the current call as finished. Returns true if its result is still expected. */
         private synchronized boolean ended() {
             beganNanos = Optional.empty();
             return !isAbandoned;

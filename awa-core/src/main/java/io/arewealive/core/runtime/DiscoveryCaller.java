@@ -28,19 +28,29 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Reads and writes the discovery table on the thread {@code awa-discovery}, so with one connection at a time. */
+/**
+ * Reads and writes the discovery table on the single thread {@code awa-discovery}, so that only one connection is used
+ * at a time.
+ */
 public final class DiscoveryCaller implements AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.of(DiscoveryCaller.class);
     private static final Duration DEREGISTER_TIMEOUT = Duration.ofMillis(500);
 
-    /** One request of each kind: for the rows, and to write, read and delete the log. */
+    /**
+     * Leaves room for one request of each kind: one for the discovery rows, and one each to write, read and delete the
+     * log.
+     */
     private static final int MAX_QUEUED = 4;
 
     private final BlockingCalls<DiscoveryTable> calls;
     private final Mailbox mailbox;
     private final UnaryOperator<String> masking;
 
-    /** @param masking removes secrets from a message */
+    /**
+     * Creates a caller for a discovery table.
+     *
+     * @param masking removes secrets from an error message
+     */
     public DiscoveryCaller(
             Threads threads, DiscoveryTable table, Mailbox mailbox, UnaryOperator<String> masking, LongSupplier nanos) {
         this.calls = new BlockingCalls<>(
@@ -63,8 +73,8 @@ public final class DiscoveryCaller implements AutoCloseable {
         try {
             return table.execute(request);
         } catch (SQLException | RuntimeException e) {
-            return new LogAnswer.Failed(
-                    masking.apply(FailureText.firstLine(e))); // further lines can quote stored values
+            // Use only the first line of the error, because further lines can quote stored values.
+            return new LogAnswer.Failed(masking.apply(FailureText.firstLine(e)));
         }
     }
 
@@ -107,7 +117,10 @@ public final class DiscoveryCaller implements AutoCloseable {
         }
     }
 
-    /** The last node also records the time, after which no job can have run, unless it has never joined. */
+    /**
+     * Deletes the row of a node. The last node to stop also records the stop time, after which no job can have run,
+     * unless that node has never joined the cluster.
+     */
     private static boolean delete(DiscoveryTable table, NodeId node, Optional<Instant> workedUntil) {
         try {
             List<DiscoveryRow> rows = table.list();

@@ -75,7 +75,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
                 || effect instanceof Effect.Dial) {
             try {
                 send(effect);
-            } catch (Throwable e) { // equivalent to a lost message, which nodes tolerate
+            } catch (Throwable e) {
+                // Report the failure and continue: it is equivalent to a lost message, which nodes tolerate.
                 threads.failed("sending to other nodes", e);
             }
         } else if (effect instanceof Effect.JoinedCluster joined) {
@@ -110,7 +111,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
             channel.setSuspectedNodes(suspected.nodes());
         } else if (effect instanceof Effect.SetPeers peers) {
             channel.setPeers(peers.addresses());
-            channel.join(); // only now are the addresses known
+            channel.join(); // join only now, because the peer addresses were not known before
         } else if (effect instanceof Effect.SetMemberAddresses members) {
             channel.setMemberAddresses(members.addresses(), members.suspendsView());
         } else if (effect instanceof Effect.Dial dial) {
@@ -153,10 +154,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
                 event.type() == EventType.NODE_STATUS && event.subject().equals(node);
         boolean isRoutine = routineEvents.isRoutine(event);
         if (aboutItself && !isDuplicate) {
-            LOG.info(
-                    "node={} other nodes reported about this node: {}",
-                    node,
-                    event.message()); // outdated, because this node is running
+            // Log the report at info level only. It is outdated, because this node is running.
+            LOG.info("node={} other nodes reported about this node: {}", node, event.message());
         } else if (isDuplicate || isRoutine) {
             LOG.debug("node={} event={} {}", node, event.number(), event.message());
         } else {

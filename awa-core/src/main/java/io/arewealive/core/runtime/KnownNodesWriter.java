@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 /**
  * Writes the list of known nodes to the data directory.
  *
- * <p>Writes shortly after the node table has changed, so that many changes cause a single write. Uses its own thread, which ends when idle.
+ * <p>The write is delayed briefly after a change of the node table, so that many changes cause a single write. It runs
+ * on a dedicated thread, which exits when idle.
  */
 public final class KnownNodesWriter implements AutoCloseable {
 

@@ -26,16 +26,16 @@ final class LogPosition {
     }
 
     /**
-     * Returns the known index.
+     * Returns the known commit index.
      *
-     * <p>A node that has just started knows at best an outdated index, with which the first attempt of a command would look like a late
-     * repetition. This method therefore waits for up to two seconds until the node has received the index from the other nodes, and returns
-     * 0 if it has not.
+     * <p>A node that has just started knows at best an outdated index, which would make the first attempt of a command
+     * look like a late retry. This method therefore waits for up to two seconds until the node has received the index
+     * from the other nodes, and returns 0 if it has not.
      */
     long index() {
         try {
             boolean isKnown = known.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            return isKnown ? index : 0; // an index that is too low is safe
+            return isKnown ? index : 0; // fall back to 0, because an index that is too low is safe
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 0;

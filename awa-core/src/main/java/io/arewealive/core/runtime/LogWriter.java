@@ -61,7 +61,7 @@ public final class LogWriter implements AutoCloseable {
         /** Stores that this node belongs to this cluster. */
         void joined(UUID clusterId);
 
-        /** Stores a promise of this node. */
+        /** Stores a promise that this node has made while the nodes agree on which of them bootstraps the cluster. */
         void storePromise(BootstrapPromise promise);
 
         /** Stores the lineage of the discovery table. */
@@ -79,11 +79,14 @@ public final class LogWriter implements AutoCloseable {
         /** Sets the closed log aside and creates one for another epoch; returns the open log. */
         FileLog startEpoch(Epoch epoch);
 
-        /** Like {@link #startEpoch}, but the new log begins with everything in the closed one, and with this node as the only voter. */
+        /**
+         * Like {@link #startEpoch}, but the new log begins with the whole content of the closed log, and with this node
+         * as the only voter.
+         */
         FileLog formCluster(Effect.FormCluster form);
     }
 
-    /** Creates a writer that has not been started. It closes the log when it is closed. */
+    /** Creates a writer that has not been started. Closing the writer also closes the log. */
     public LogWriter(Threads threads, FileLog log, Mailbox mailbox, ChunkSender chunks, IdentityStore papers) {
         this.node = threads.node();
         this.log = log;
@@ -213,7 +216,7 @@ public final class LogWriter implements AutoCloseable {
         }
     }
 
-    /** Executes an effect of joining or bootstrapping a cluster. */
+    /** Executes an effect that belongs to joining or bootstrapping a cluster. */
     private void executeJoin(Effect effect) {
         if (failed) {
             return;
@@ -234,7 +237,10 @@ public final class LogWriter implements AutoCloseable {
         }
     }
 
-    /** Repeats an operation as long as the log is only stalled, usually for lack of disk space. Returns whether it has succeeded. */
+    /**
+     * Runs a disk operation, and retries it as long as the log is only stalled, usually for lack of disk space. Returns
+     * true if the operation has succeeded.
+     */
     private boolean retryWhileStalled(Runnable work) {
         boolean stalled = false;
         while (true) {
@@ -247,14 +253,15 @@ public final class LogWriter implements AutoCloseable {
             } catch (LogStalledException e) {
                 if (!stalled) {
                     stalled = true;
-                    LOG.debug("the log waits for its disk", e); // the loop logs this once
+                    LOG.debug("the log waits for its disk", e); // debug only, because the loop reports the stall
                     mailbox.result(new Input.PersistStalled(String.valueOf(e.getMessage())));
                 }
                 if (isStoppedWithin(RETRY_DELAY)) {
-                    failed = true; // the write has not been acknowledged
+                    failed = true; // Giving up is safe, because the write has not been acknowledged.
                     return false;
                 }
-            } catch (Throwable e) { // including an OutOfMemoryError, after which files may be partially written
+            } catch (Throwable e) {
+                // Fail the log on any error, including an OutOfMemoryError, because files may be partially written.
                 fail(e);
                 return false;
             }
@@ -285,7 +292,7 @@ public final class LogWriter implements AutoCloseable {
         try {
             mailbox.result(
                     new Input.SnapshotEncoded(wanted.meta(), wanted.data().get()));
-        } catch (Throwable e) { // for example for lack of memory; the request is repeated
+        } catch (Throwable e) { // Only log the failure, such as a lack of memory, because the request will be repeated.
             LOG.warn("node={} the snapshot for the database failed: {}", node, e.toString());
         }
     }
@@ -295,7 +302,8 @@ public final class LogWriter implements AutoCloseable {
         try {
             log.saveSnapshot(meta, save.data().get());
             mailbox.result(new Input.SnapshotSaved(meta));
-        } catch (Throwable e) { // for example for lack of memory; the log works without a snapshot
+        } catch (Throwable e) {
+            // Only report the failure, such as a lack of memory, because the log works without a snapshot.
             LOG.warn("node={} snapshot index={} failed: {}", node, meta.index(), e.toString());
             mailbox.result(new Input.SnapshotFailed(reason(e)));
         }
@@ -305,7 +313,7 @@ public final class LogWriter implements AutoCloseable {
         try {
             log.readSnapshot(wanted.meta(), wanted.offset(), wanted.maxBytes())
                     .ifPresent(chunk -> chunks.send(wanted, chunk.totalBytes(), chunk.data()));
-        } catch (Throwable e) { // the receiver requests the chunk again
+        } catch (Throwable e) { // only log the failure, because the receiver requests the chunk again
             LOG.warn(
                     "node={} snapshot index={} cannot be read: {}",
                     node,
@@ -317,7 +325,7 @@ public final class LogWriter implements AutoCloseable {
     private void trim(long through) {
         try {
             log.trim(through);
-        } catch (Throwable e) { // retried with the next snapshot
+        } catch (Throwable e) { // only log the failure, because trimming is retried with the next snapshot
             LOG.warn("node={} trimming the log through index={} failed: {}", node, through, e.toString());
         }
     }
@@ -325,10 +333,13 @@ public final class LogWriter implements AutoCloseable {
     private void fail(Throwable e) {
         failed = true;
         mailbox.result(new Input.PersistFailed(reason(e)));
-        LOG.debug("the log cannot be written", e); // the loop logs this once
+        LOG.debug("the log cannot be written", e); // debug only, because the loop reports the failure
     }
 
-    /** Includes the class name of an {@link Error}, because its message alone says too little. */
+    /**
+     * Returns the text for a failure. It includes the class name of an {@link Error}, whose message alone says too
+     * little.
+     */
     private static String reason(Throwable e) {
         return e instanceof Error ? e.toString() : String.valueOf(e.getMessage());
     }
@@ -342,16 +353,17 @@ public final class LogWriter implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes when the last write has ended and the log is closed, which may be long after {@link #close} has
-     * stopped waiting.
+     * Returns a future that completes when the last write has finished and the log is closed, which may be long after
+     * {@link #close} has stopped waiting.
      */
     public CompletableFuture<Void> closed() {
         return closed;
     }
 
     /**
-     * Writes the waiting effects, ends the thread and closes the log; waits for that for a limited time. A write that does not end is not
-     * aborted, because the next process that opens the directory must not find it still running. Idempotent.
+     * Writes the queued effects, stops the thread and closes the log, and waits a limited time for that. A write that
+     * hangs is not aborted, so the data directory stays locked: the next process that opens it must not find that write
+     * still running. Idempotent.
      */
     @Override
     public void close() {

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class Mailbox {
 
-    /** The maximum number of queued inputs at which external inputs are still accepted. */
+    /** External inputs are rejected once this many inputs are queued. */
     public static final int CAPACITY = 65_536;
 
     private static final int MINOR_CAPACITY = 512;
@@ -24,7 +24,7 @@ public final class Mailbox {
     private final Condition arrived = lock.newCondition();
     private final ArrayDeque<Input> queue = new ArrayDeque<>();
     private final AtomicLong refused = new AtomicLong();
-    /** The number of queued inputs that wake a loop which defers the others. */
+    /** The number of queued inputs that are not deferrable, and so always wake the loop. */
     private int urgent;
 
     private boolean deferring;

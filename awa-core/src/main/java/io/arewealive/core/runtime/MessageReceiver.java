@@ -35,7 +35,7 @@ public final class MessageReceiver implements ChannelListener {
 
     /** Receives the direct requests and replies between nodes. Called on the channel's threads; must not block. */
     public interface RequestListener {
-        /** Called for a question or a reply from a node of this cluster. */
+        /** Called for a request or a reply from a node of this cluster. */
         void received(NodeId from, UUID clusterId, Message message);
     }
 
@@ -49,7 +49,7 @@ public final class MessageReceiver implements ChannelListener {
         status = encodedStatus;
     }
 
-    /** Sets the listener for exit notices. */
+    /** Sets the listener for exit notices, which report that the process of another node has exited. */
     public void onExitNotice(Consumer<String> listener) {
         exitNoticeListener = listener;
     }
@@ -127,7 +127,7 @@ public final class MessageReceiver implements ChannelListener {
 
     @Override
     public void refused(String from, String why) {
-        mailbox.offerMinor(
-                new Input.Refused(from, why)); // messages from non-members must not displace those of members
+        // Queue refusals with low priority, so that messages from non-members cannot displace messages from members.
+        mailbox.offerMinor(new Input.Refused(from, why));
     }
 }

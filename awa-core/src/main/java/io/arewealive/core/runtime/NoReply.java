@@ -2,15 +2,15 @@ package io.arewealive.core.runtime;
 
 /** The reason why a caller has received no reply from the node loop. */
 public enum NoReply {
-    /** The request was rejected, because the loop has ended. */
+    /** The request was rejected, because the loop has stopped. */
     CLOSED("this node is closed or has failed (see its status)", "use another node"),
     /** The request was rejected, because the mailbox is full. */
     OVERLOADED("this node is overloaded", "try again"),
-    /** The loop has ended while the caller waited. */
+    /** The loop stopped while the caller was waiting. */
     CLOSED_WHILE_WAITING("this node was closed or has failed during the call", "use another node"),
     /** The caller was interrupted while it waited. */
     INTERRUPTED("the calling thread was interrupted", "try again"),
-    /** The loop has missed the timeout of the request. */
+    /** The loop did not reply within the timeout of the request. */
     TIMEOUT("this node did not respond in time", "try again");
 
     private final String reason;
@@ -21,7 +21,7 @@ public enum NoReply {
         this.remedy = remedy;
     }
 
-    /** Returns the reason, for people. */
+    /** Returns the reason as human-readable text. */
     public String reason() {
         return reason;
     }

@@ -30,7 +30,7 @@ public final class NodeLoop implements AutoCloseable {
     /**
      * Creates a loop that has not been started.
      *
-     * @param onDeath called if the machine or the execution of its effects fails; the loop has then ended
+     * @param onDeath called if the machine or the execution of its effects fails, which stops the loop
      */
     public NodeLoop(
             Threads threads,
@@ -72,7 +72,7 @@ public final class NodeLoop implements AutoCloseable {
         machine.step(inputs, now, late).forEach(effects);
     }
 
-    /** Ends the thread; inputs in the mailbox are lost. Idempotent. */
+    /** Stops the thread; inputs in the mailbox are lost. Idempotent. */
     @Override
     public void close() {
         stopping = true;

@@ -27,18 +27,18 @@ public final class PendingCalls {
     private final ConcurrentHashMap<Long, CompletableFuture<Object>> pending = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    /** Creates calls that are sent through this mailbox. */
+    /** Creates an instance that sends requests through this mailbox, without waiting for startup. */
     public PendingCalls(Mailbox mailbox) {
         this(mailbox, StartupWait.none());
     }
 
-    /** Creates the calls of a node whose first callers wait for its start. */
+    /** Creates an instance for a starting node, whose early calls wait until the node has joined. */
     public PendingCalls(Mailbox mailbox, StartupWait startup) {
         this.mailbox = mailbox;
         this.startup = startup;
     }
 
-    /** Returns the wait that precedes a call which needs a quorum. */
+    /** Returns the {@link StartupWait} that holds early calls which need a quorum until the node has joined. */
     public StartupWait startup() {
         return startup;
     }

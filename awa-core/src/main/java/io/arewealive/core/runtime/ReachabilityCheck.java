@@ -18,11 +18,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks on the threads {@code awa-reachability-n} whether a process still listens at the address of a node.
+ * Checks whether a process still listens at the address of a node. Runs on the threads {@code awa-reachability-n}.
  *
- * <p>Only a connection refused by the host is evidence; silence and a response are not. A connection that is accepted and then closed is
- * not evidence either, but is a reason to try again: when a process is killed, the kernel closes its connections first and its listening
- * socket last, and accepts connections until then. On a busy machine this can take a while, so the delay doubles with each attempt.
+ * <p>Only a refused connection is evidence that the process has exited; a timeout or a response is not. A connection
+ * that is accepted and then closed is no evidence either, but the check is then repeated: when a process is killed, the
+ * kernel closes its connections first and its listening socket last, and accepts connections until then. On a busy
+ * machine this can take a while, so the delay doubles with each attempt.
  */
 public final class ReachabilityCheck implements AutoCloseable {
 
@@ -31,7 +32,10 @@ public final class ReachabilityCheck implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 300;
     private static final int MAX_ATTEMPTS = 8;
 
-    /** The kernel gives up a connection after 3 s at the earliest, which Java reports like a refusal. Only a pause lets that happen. */
+    /**
+     * A refusal counts only if it arrives within this time. Java reports the kernel's connect timeout, at least 3 s,
+     * like a refusal. That timeout can be reached only if this process pauses.
+     */
     private static final long MAX_REFUSAL_NANOS = Duration.ofMillis(2_500).toNanos();
 
     private final Resolver resolver;
@@ -45,7 +49,7 @@ public final class ReachabilityCheck implements AutoCloseable {
         InetAddress resolve(String host) throws UnknownHostException;
     }
 
-    /** Creates a check whose threads are started on demand and end when idle. */
+    /** Creates a check whose threads are started on demand and exit when idle. */
     public ReachabilityCheck(Threads threads, Mailbox mailbox, Resolver resolver) {
         this.resolver = resolver;
         this.mailbox = mailbox;
@@ -70,7 +74,7 @@ public final class ReachabilityCheck implements AutoCloseable {
                     mailbox.result(new Input.DialRefused(dial.node()));
                 }
             } catch (UnknownHostException e) {
-                // That is no evidence.
+                // Ignore an unknown host, which is no evidence that the process has exited.
             }
         });
     }
@@ -98,7 +102,10 @@ public final class ReachabilityCheck implements AutoCloseable {
         NONE
     }
 
-    /** The texts of the exceptions are of no use, because the C library translates them. */
+    /**
+     * Connects once and classifies the result by exception type. Exception messages are of no use, because the C
+     * library translates them.
+     */
     private Answer connect(InetSocketAddress place) {
         long startNanos = threads.nowNanos();
         try (var socket = new Socket()) {
@@ -109,15 +116,16 @@ public final class ReachabilityCheck implements AutoCloseable {
         } catch (NoRouteToHostException e) {
             return Answer.NONE;
         } catch (SocketException e) {
-            return Answer.HUNG_UP; // a reset may have arrived before this side had noticed the connection
+            // A reset can arrive before connect() returns, which counts as accepted and then closed.
+            return Answer.HUNG_UP;
         } catch (IOException e) {
             return Answer.NONE;
         }
     }
 
     /**
-     * Reads from a new connection. A running node waits for the client's first bytes, and closes a silent connection only after this
-     * method's timeout.
+     * Waits briefly for the peer to close a new connection. A running node waits for the client's first bytes, and
+     * closes a silent connection only after this method has timed out.
      */
     private static Answer awaitClose(Socket socket) throws IOException {
         socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -9,7 +9,7 @@ import java.util.Map;
 final class RoutineEvents {
     private String lastVoters = "";
 
-    /** Call once for each event, in order. */
+    /** Returns true if an event is only an intermediate step. Call once for each event, in order. */
     boolean isRoutine(Event event) {
         if (event.severity() != Severity.INFO) {
             return false;
@@ -26,7 +26,7 @@ final class RoutineEvents {
         };
     }
 
-    /** Returns whether the voters have changed. */
+    /** Records the current voters. Returns true if they have changed. */
     private boolean noteVoters(String voters) {
         boolean isChanged = !voters.equals(lastVoters);
         lastVoters = voters;

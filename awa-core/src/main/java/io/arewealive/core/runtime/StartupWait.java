@@ -16,13 +16,19 @@ import java.util.function.LongSupplier;
  */
 public final class StartupWait {
 
-    /** Longer than a cluster takes to form after all its instances were lost. A node that needs more has a problem, which callers should learn. */
+    /**
+     * The maximum time for which calls wait after startup. It is longer than a cluster takes to form after all its
+     * instances were lost. A node that needs more time has a problem, which callers should be told.
+     */
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** The limit for callers that would skip their work for good. It also covers the longer discovery timeout of nodes with a long lease. */
+    /**
+     * The longer limit for callers that would otherwise skip their work permanently. It also covers the longer
+     * discovery timeout of nodes with a long lease.
+     */
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(45);
 
-    /** A normal join takes less time than this, and is not worth a log line. */
+    /** A normal join takes less time than this. Only a longer wait is worth a log line. */
     private static final Duration USUAL_JOIN = Duration.ofSeconds(3);
 
     private static final int MAX_EARLY_IDS = 1_000;
@@ -36,7 +42,7 @@ public final class StartupWait {
     private final long joinLimitNanos;
     private volatile boolean hasJoined;
 
-    /** Begins the wait of a node that starts now. */
+    /** Creates the wait for a node that is starting. The limits count from now. */
     public StartupWait(LongSupplier nanos) {
         this.nanos = nanos;
         this.limitNanos = nanos.getAsLong() + LIMIT.toNanos();
@@ -50,7 +56,10 @@ public final class StartupWait {
         return none;
     }
 
-    /** Called with every snapshot of the node. */
+    /**
+     * Releases the waiting calls once a snapshot shows that the node has joined or was refused. Called with every
+     * snapshot of the node.
+     */
     public void published(NodeSnapshot snapshot) {
         if (snapshot.joined() && snapshot.status().quorum()) {
             hasJoined = true;
@@ -70,19 +79,22 @@ public final class StartupWait {
         joinWaitEnded.countDown();
     }
 
-    /** Remembers an id that was created before the position of the log was known. */
+    /** Remembers a command id that was created during startup, before the commit index was known. */
     void addEarlyId(CommandId id) {
         if (isStarting()) {
             earlyIds.add(id);
         }
     }
 
-    /** Returns whether this is the first use of such an id. An old cluster takes it for that of a forgotten command. */
+    /**
+     * Returns true on the first use of a command id that was created before the commit index was known. A long-running
+     * cluster mistakes such an id for a forgotten command, so the caller may retry with a new id.
+     */
     public boolean takeEarlyId(CommandId id) {
         return id.logIndex().orElse(1) == 0 && earlyIds.remove(id) && nanos.getAsLong() - limitNanos < 0;
     }
 
-    /** Returns whether calls still wait. */
+    /** Returns true while calls still wait for the node to join. */
     public boolean isStarting() {
         return ended.getCount() > 0 && nanos.getAsLong() - limitNanos < 0;
     }
@@ -105,7 +117,10 @@ public final class StartupWait {
         return !hasJoined && nanos.getAsLong() - joinLimitNanos >= 0;
     }
 
-    /** Waits while the node starts, or until the thread is interrupted. Returns what is left of the timeout, but at least a millisecond. */
+    /**
+     * Waits until the node has joined, the timeout or the startup limit has passed, or the thread is interrupted.
+     * Returns the remaining timeout, but at least a millisecond.
+     */
     public Duration await(Duration timeout) {
         if (!isStarting()) {
             return timeout;

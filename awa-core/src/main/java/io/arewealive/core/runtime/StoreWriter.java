@@ -68,7 +68,7 @@ public final class StoreWriter implements AutoCloseable {
         this.thread = new Worker(threads.factory("awa-store-" + node));
     }
 
-    /** A single thread with a bounded queue that reports its end. */
+    /** A single thread with a bounded queue, which completes the {@code closed} future when it terminates. */
     private final class Worker extends RejectingExecutor {
 
         Worker(ThreadFactory threads) {
@@ -84,7 +84,8 @@ public final class StoreWriter implements AutoCloseable {
     /**
      * Opens and verifies the database in the background.
      *
-     * @param delay how long to wait for {@link #openNow} first, because loading the database's classes slows down the rest of the start
+     * @param delay how long to wait for {@link #openNow} first, because loading the database's classes slows down the
+     *     rest of startup
      */
     public void start(Duration delay) {
         run(() -> {
@@ -97,7 +98,7 @@ public final class StoreWriter implements AutoCloseable {
         });
     }
 
-    /** Ends the delay of {@link #start}. Thread-safe. */
+    /** Opens the database without waiting for the rest of the delay given to {@link #start}. Thread-safe. */
     public void openNow() {
         mayOpen.countDown();
     }
@@ -111,14 +112,15 @@ public final class StoreWriter implements AutoCloseable {
                         store.lastEvent(EventStream.CLUSTER),
                         ""));
             } else if (state instanceof StoreState.Damaged damaged) {
-                LOG.debug("node={} store damaged={} action=rebuild", node, damaged.what()); // the loop logs this once
+                // Log at debug level only, because the loop reports the damage.
+                LOG.debug("node={} store damaged={} action=rebuild", node, damaged.what());
                 mailbox.result(new Input.StoreOpened(
                         Optional.empty(),
                         0,
                         "the database is damaged and is being rebuilt from the log: " + damaged.what()));
             }
         } catch (Throwable e) {
-            LOG.debug("node={} store open failed", node, e); // the loop logs this once
+            LOG.debug("node={} store open failed", node, e); // debug only, because the loop reports the failure
             mailbox.result(new Input.StoreOpened(
                     Optional.empty(),
                     0,
@@ -203,8 +205,8 @@ public final class StoreWriter implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes when the database is closed and the thread has ended, which may be after {@link #close} has stopped
-     * waiting.
+     * Returns a future that completes when the database is closed and the thread has exited, which may be after {@link
+     * #close} has stopped waiting.
      */
     public CompletableFuture<Void> closed() {
         return closed;

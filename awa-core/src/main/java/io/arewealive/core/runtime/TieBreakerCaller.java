@@ -19,7 +19,7 @@ public final class TieBreakerCaller implements AutoCloseable {
     private final Mailbox mailbox;
     private final UnaryOperator<String> masking;
 
-    /** Stores the record with the highest number that this node has seen in its data directory. */
+    /** Persists, in the data directory, the highest-numbered tie-breaker record that this node has seen. */
     public interface RecordStore {
 
         /** Returns the stored record. */
@@ -84,7 +84,10 @@ public final class TieBreakerCaller implements AutoCloseable {
         return new TieBreakerAnswer.Written();
     }
 
-    /** Stores the record if its number is the highest so far. An abandoned call may report an older one late. */
+    /**
+     * Stores the record only if its number is the highest so far, because an abandoned call may deliver an older record
+     * late.
+     */
     private synchronized void keep(TieBreakerRecord record) throws IOException {
         if (records.highest().filter(it -> it.number() >= record.number()).isEmpty()) {
             records.keep(record);

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class BusyFiles {
 
-    /** Shorter than the time after which a node considers its disk hung. */
+    /** How long an operation is retried. This is shorter than the time after which a node considers its disk hung. */
     private static final Duration TIMEOUT = OperatingSystem.isWindows() ? Duration.ofSeconds(5) : Duration.ZERO;
 
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -68,7 +68,10 @@ public final class BusyFiles {
         }
     }
 
-    /** A sharing violation has no exception class of its own, and its message is in the user's language. */
+    /**
+     * Returns true if an error may mean that another program has the file open. The check is broad, because a sharing
+     * violation has no exception class of its own, and its message is in the user's language.
+     */
     private static boolean mayBeBusy(FileSystemException e) {
         return e instanceof AccessDeniedException || e.getClass() == FileSystemException.class;
     }

@@ -29,7 +29,10 @@ public final class Directories {
         }
     }
 
-    /** Syncs a directory, also on an interrupted thread. Does nothing on Windows, which cannot open a directory and keeps names in its journal. */
+    /**
+     * Syncs a directory to disk, even on an interrupted thread. Does nothing on Windows, which cannot open a directory
+     * and keeps file names in its journal.
+     */
     public static void sync(Path directory) throws IOException {
         if (!OperatingSystem.isWindows()) {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(directory, StandardOpenOption.READ)) {

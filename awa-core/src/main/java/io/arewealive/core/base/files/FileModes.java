@@ -81,7 +81,10 @@ public final class FileModes {
                 : new FileAttribute<?>[0];
     }
 
-    /** Also needed for a new file, because Windows may add inherited entries to its initial ACL. */
+    /**
+     * On Windows, restricts a private file to the current user, and logs a warning if that fails. A new file needs this
+     * too, because Windows may add inherited entries to its initial ACL.
+     */
     private static void restrictOnWindows(Path path, Set<PosixFilePermission> mode) {
         if (!needsAcl(path, mode)) {
             return;
@@ -97,7 +100,7 @@ public final class FileModes {
         } catch (IOException e) {
             reason = e.toString();
         }
-        // Not SLF4J, which is missing when "java -jar awa-core.jar" creates keys.
+        // Log through System.Logger, because SLF4J is missing when "java -jar awa-core.jar" creates keys.
         System.getLogger("io.arewealive")
                 .log(
                         System.Logger.Level.WARNING,

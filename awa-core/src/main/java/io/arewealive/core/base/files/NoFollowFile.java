@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A file that is opened without following symbolic links which other users could have created. Prevents a race between the check of a path
- * and its use.
+ * A file that is opened without following symbolic links that other users could have created. This prevents a race
+ * between the check of a path and its use.
  *
- * @param attributes of the opened path
- * @param channel to read it; closed with this object
+ * @param attributes the attributes of the opened file
+ * @param channel the channel for reading the file; closed with this object
  */
 public record NoFollowFile(BasicFileAttributes attributes, SeekableByteChannel channel) implements AutoCloseable {
 
@@ -52,14 +52,19 @@ public record NoFollowFile(BasicFileAttributes attributes, SeekableByteChannel c
                 return open(secure, steps(root, file), file);
             }
         }
+        // Without SecureDirectoryStream, open the path directly. This is for Windows, where only administrators can
+        // create links.
         return new NoFollowFile(
                 regular(
                         Files.getFileAttributeView(file, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS),
                         file),
-                Files.newByteChannel(file, READ)); // Windows, where only administrators can create links
+                Files.newByteChannel(file, READ));
     }
 
-    /** Splits the path. The kernel checks only the last name of a step for links, so every name that other users can replace ends a step. */
+    /**
+     * Splits the path into steps that are opened one by one. The kernel checks only the last name of a step for links,
+     * so each name that other users can replace must be the last name of a step.
+     */
     private static List<Path> steps(Path root, Path file) throws IOException {
         Path fixed = root;
         while (fixed.getNameCount() < file.getNameCount() - 1 && isOurs(fixed)) {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Transfers the ownership of files that root has created in a directory to the owner of the directory, so that a server that runs as this
- * user can read them. Has no effect for other users, and on file systems without owners.
+ * Gives the files that root has created in a directory to the owner of that directory, so that a server running as the
+ * owner can read them. Has no effect unless this process runs as root, or on file systems without owners.
  */
 public final class Ownership {
 
@@ -46,7 +46,10 @@ public final class Ownership {
         }
     }
 
-    /** Returns the user of this process as the owner of a file would be named: by its number, if it has no entry in the user database. */
+    /**
+     * Returns the name of this process's user in the form used for file owners: the numeric id if the user has no entry
+     * in the user database.
+     */
     public static String processUser() {
         String name = System.getProperty("user.name", "?");
         return name.equals("?") ? owner(Path.of("/proc/self")).orElse(name) : name;
@@ -77,8 +80,8 @@ public final class Ownership {
     }
 
     /**
-     * Transfers files through open directories without following links, because the user could replace an entry with a link to a file of
-     * root.
+     * Changes the owner of files through open directory handles and without following links, because the user could
+     * replace an entry with a link to a file that belongs to root.
      *
      * @param user the new owner
      * @param group the new group
@@ -92,7 +95,7 @@ public final class Ownership {
                     try {
                         transfer(directory, name);
                     } catch (NoSuchFileException e) {
-                        // a running server has removed it
+                        // skip an entry that a running server has removed in the meantime
                     }
                 }
             }

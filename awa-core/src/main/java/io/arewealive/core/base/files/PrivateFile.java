@@ -78,7 +78,8 @@ public final class PrivateFile {
             return;
         }
         try {
-            Files.createLink(file, temporary); // fails if the file exists by now, whereas a move would replace it
+            // Link instead of move: a link fails if the file exists by now, whereas a move would replace it.
+            Files.createLink(file, temporary);
         } catch (UnsupportedOperationException e) {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(file.toString());

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Reads files whose path an operator has specified and that are small if the path is right. Thread-safe. */
+/**
+ * Reads files that are expected to be small, with a size limit in case an operator has specified the wrong path.
+ * Thread-safe.
+ */
 public final class SmallFile {
 
     private static final String BYTE_ORDER = "\ufeff";
@@ -37,7 +40,7 @@ public final class SmallFile {
      */
     public static String text(byte[] bytes) throws CharacterCodingException {
         String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        if (text.indexOf('\0') >= 0) { // as in UTF-16 without a byte order mark
+        if (text.indexOf('\0') >= 0) { // reject NUL characters, as in UTF-16 without a byte order mark
             throw new MalformedInputException(1);
         }
         return text.startsWith(BYTE_ORDER) ? text.substring(BYTE_ORDER.length()) : text;

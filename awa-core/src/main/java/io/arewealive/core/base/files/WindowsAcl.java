@@ -55,7 +55,10 @@ public final class WindowsAcl {
                 + System.getProperty("user.name") + ":F\"";
     }
 
-    /** Returns the attribute that makes a new file private from the start; empty if the current user cannot be looked up. */
+    /**
+     * Returns the attribute that makes a new file private from its creation; empty if the current user cannot be looked
+     * up.
+     */
     static Optional<FileAttribute<?>> ownerOnly(Path path, boolean isDirectory) {
         return currentUser(path).map(user -> new InitialAcl("acl:acl", fullControl(user, isDirectory)));
     }
@@ -74,13 +77,19 @@ public final class WindowsAcl {
                 .build());
     }
 
-    /** The owner is only the second choice, because the files of an elevated process belong to the group Administrators. */
+    /**
+     * Returns the current user, or the file's owner if the lookup fails. The owner is only the fallback, because the
+     * files of an elevated process belong to the group Administrators.
+     */
     private static UserPrincipal userOrOwner(Path path) throws IOException {
         Optional<UserPrincipal> user = currentUser(path);
         return user.isPresent() ? user.get() : Files.getOwner(path);
     }
 
-    /** Includes the domain, because a plain user name can also be the name of the computer. */
+    /**
+     * Looks up the current user. The name is qualified with the domain, because a plain user name can also be the name
+     * of the computer.
+     */
     private static Optional<UserPrincipal> currentUser(Path path) {
         String domain = Optional.ofNullable(System.getenv("USERDOMAIN"))
                 .map(name -> name + "\\")
@@ -94,7 +103,11 @@ public final class WindowsAcl {
         }
     }
 
-    /** The names of these accounts depend on the language of Windows, and Java reveals a security identifier only through its hash code. */
+    /**
+     * Returns true if a principal is one of the trusted system accounts. The check compares hash codes, because the
+     * account names depend on the language of Windows, and Java reveals a security identifier only through its hash
+     * code.
+     */
     private static boolean isTrusted(UserPrincipal principal) {
         return TRUSTED.stream().anyMatch(identifier -> identifier.hashCode() == principal.hashCode());
     }

@@ -10,8 +10,8 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Logs through SLF4J without blocking the threads of a node. They hand their lines to a separate thread, because the destination of the log
- * can block, for example a terminal after Ctrl-S. Threads of the application write directly.
+ * Logs through SLF4J without blocking the threads of a node. Those threads hand their lines to a separate thread,
+ * because the log destination can block, for example a terminal after Ctrl-S. Application threads write directly.
  */
 public final class AsyncLogger {
 

@@ -12,10 +12,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs code of the application, which may take microseconds or block for ever. No call waits for another, yet a thousand quick ones need only a
- * few threads: while calls are queued, one further thread is always on its way to them.
+ * A thread pool for application callbacks, which may take microseconds or block forever. No call waits for another, yet
+ * a thousand quick calls need only a few threads: while calls are queued, exactly one further thread is being woken or
+ * started for them.
  *
- * <p>Each user has at most one call queued or running, which limits the queue and the threads. Thread-safe.
+ * <p>Each user of the pool has at most one call queued or running, which limits the queue and the threads. Thread-safe.
  */
 public final class CallbackPool implements AutoCloseable {
 
@@ -43,7 +44,8 @@ public final class CallbackPool implements AutoCloseable {
     /**
      * Creates a pool without threads.
      *
-     * @param keepsThread whether its last idle thread stays, for calls that must also run when the process can start no further one
+     * @param keepsThread whether the last idle thread stays alive, for calls that must run even when the process cannot
+     *     start another thread
      */
     public CallbackPool(Threads threads, boolean keepsThread) {
         this(threads, keepsThread, Thread::start);
@@ -56,15 +58,15 @@ public final class CallbackPool implements AutoCloseable {
         this.idleName = "awa-callback-" + threads.node();
     }
 
-    /** Runs a call on a thread that has this name and this context class loader meanwhile. */
+    /** Runs a call on a pool thread, which has the given name and context class loader for the duration of the call. */
     public void execute(String threadName, @Nullable ClassLoader loader, Runnable work) {
         execute(threadName, loader, work, null);
     }
 
     /**
-     * Runs a call that need not wait for a thread.
+     * Runs a call, with an optional fallback for when no thread can be started.
      *
-     * @param onNoThread is called in place of the work if no thread can be started for it; null to wait for one
+     * @param onNoThread called instead of the work if no thread can be started for it; null to keep the call queued
      */
     public void execute(
             String threadName, @Nullable ClassLoader loader, Runnable work, @Nullable Consumer<Throwable> onNoThread) {
@@ -74,7 +76,10 @@ public final class CallbackPool implements AutoCloseable {
         provideThread();
     }
 
-    /** Sends a thread to the queued calls, unless one is on its way. Call it regularly, because the process may have been out of threads. */
+    /**
+     * Wakes or starts a thread for the queued calls, unless one is already coming. Call this regularly, because an
+     * earlier attempt may have failed for lack of threads.
+     */
     public void provideThread() {
         synchronized (this) {
             if (calls.isEmpty() || isThreadComing) {
@@ -87,7 +92,7 @@ public final class CallbackPool implements AutoCloseable {
             }
         }
         try {
-            // The thread also serves others than this caller, so it inherits none of its thread locals.
+            // Do not inherit the caller's thread locals, because the thread also serves other callers.
             starter.accept(new NodeThread(threads, idleName, threads.reportingFailures(idleName, this::work), false));
         } catch (OutOfMemoryError e) {
             arrived();
@@ -102,7 +107,10 @@ public final class CallbackPool implements AutoCloseable {
         return impatient;
     }
 
-    /** Ends the thread of the current call after it, because the call may have left something bound to it, such as a transaction. */
+    /**
+     * Makes the calling thread exit after its current call, because the call may have left something bound to the
+     * thread, such as a transaction.
+     */
     public synchronized void retireThread() {
         retired.add(Thread.currentThread());
     }
@@ -123,7 +131,7 @@ public final class CallbackPool implements AutoCloseable {
         }
     }
 
-    /** Returns null if the thread is no longer needed. */
+    /** Waits for the next call. Returns null if the calling thread is no longer needed. */
     private synchronized @Nullable Call take() {
         if (retired.remove(Thread.currentThread())) {
             return null;
@@ -139,7 +147,7 @@ public final class CallbackPool implements AutoCloseable {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, waitNanos);
             } catch (InterruptedException e) {
-                // The application meant a call that has ended.
+                // Ignore the interrupt, which the application meant for a call that has already finished.
             } finally {
                 idle--;
                 arrived();
@@ -148,7 +156,9 @@ public final class CallbackPool implements AutoCloseable {
         return calls.poll();
     }
 
-    /** Ends the idle threads. Later calls still run, because listeners must learn of the end of their leadership. */
+    /**
+     * Stops the idle threads. Later calls still run, because listeners must learn that they have lost their leadership.
+     */
     @Override
     public synchronized void close() {
         isClosed = true;

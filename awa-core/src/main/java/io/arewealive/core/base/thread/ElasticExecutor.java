@@ -21,8 +21,9 @@ public final class ElasticExecutor extends ThreadPoolExecutor {
     /**
      * Creates an executor without threads.
      *
-     * @param most the maximum number of threads; they end after 10 s without work
-     * @param waiting the maximum number of queued tasks; further tasks are rejected with a {@link RejectedExecutionException}
+     * @param most the maximum number of threads; they exit after 10 s without work
+     * @param waiting the maximum number of queued tasks; further tasks are rejected with a {@link
+     *     RejectedExecutionException}
      */
     public ElasticExecutor(ThreadFactory threads, int most, int waiting) {
         super(0, most, IDLE.toSeconds(), TimeUnit.SECONDS, new HandoffQueue(), threads, (work, crew) -> {

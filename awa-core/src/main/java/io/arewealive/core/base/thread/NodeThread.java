@@ -2,7 +2,7 @@ package io.arewealive.core.base.thread;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A daemon thread that belongs to a node, which also writes its log lines. */
+/** A daemon thread that belongs to a node. Its log lines are written by that node's logger thread. */
 final class NodeThread extends Thread {
 
     private final Threads owner;

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 public class RejectingExecutor extends ThreadPoolExecutor {
 
     /**
-     * Creates an executor like its parent class.
+     * Creates an executor with the same parameters as {@link ThreadPoolExecutor}.
      *
-     * @param idle the time after which idle threads end, core threads included; zero if core threads never end
+     * @param idle the time after which idle threads exit, core threads included; zero if core threads never exit
      */
     public RejectingExecutor(
             ThreadFactory threads,

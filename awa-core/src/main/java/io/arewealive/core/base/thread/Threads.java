@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  */
 public final class Threads implements AutoCloseable {
 
-    /** How often a wait asks {@link #isWaitingForShutdown}: a task may call {@code System.exit} in its cleanup. */
+    /**
+     * The interval at which code that waits for a task checks {@link #isWaitingForShutdown} again, because the task may
+     * call {@code System.exit} during its cleanup.
+     */
     public static final long SHUTDOWN_POLL_NANOS = Duration.ofMillis(200).toNanos();
 
     private static final long SHOWN_NANOS = Duration.ofMinutes(10).toNanos();
@@ -36,7 +39,9 @@ public final class Threads implements AutoCloseable {
     private final Thread writer;
     private final Map<String, Failure> failures = new BoundedMap<>(MAX_SHOWN);
 
-    /** Initialized lazily, because finding the logger takes longer than the whole work of a short command. */
+    /**
+     * Holds the logger, which is initialized lazily because finding it takes longer than a short command's whole work.
+     */
     private static final class LogHolder {
         private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     }
@@ -45,7 +50,7 @@ public final class Threads implements AutoCloseable {
     private record Failure(long times, long lastNanos, String last) {}
 
     /**
-     * Creates the threads of a node.
+     * Creates the thread factory of a node.
      *
      * @param nanos the monotonic clock
      */
@@ -84,9 +89,10 @@ public final class Threads implements AutoCloseable {
     }
 
     /**
-     * Creates a thread that ends when its work fails. The thread is not started.
+     * Creates a thread that exits when its work fails. The thread is not started.
      *
-     * @param onFailure handles the failure; called on that thread, and called again if it fails itself, as it may when memory is exhausted
+     * @param onFailure handles the failure; called on that thread, and called again if it fails itself, as it may when
+     *     memory is exhausted
      */
     public Thread critical(String name, Runnable work, Consumer<Throwable> onFailure) {
         return new NodeThread(this, name, () -> {
@@ -141,7 +147,7 @@ public final class Threads implements AutoCloseable {
         };
     }
 
-    /** Wraps work so that it is restarted like that of a {@linkplain #restarting restarting thread}. */
+    /** Wraps work so that it is restarted after a failure, as on a {@linkplain #restarting restarting thread}. */
     public Runnable restarted(String what, Runnable work) {
         return () -> runWithRestarts(what, work);
     }
@@ -198,11 +204,11 @@ public final class Threads implements AutoCloseable {
     public void failed(String what, String then, Throwable failure) {
         try {
             long times = count(what, failure);
-            if (Long.bitCount(times) == 1) { // the 1st, 2nd, 4th, 8th, …
+            if (Long.bitCount(times) == 1) { // log only the 1st, 2nd, 4th, 8th, … failure
                 LogHolder.LOG.warn("node={} {} failed and {}; times so far: {}", node, what, then, times, failure);
             }
         } catch (Throwable e) {
-            // there is not enough memory to report it
+            // ignore: there is not enough memory to report the failure
         }
     }
 
@@ -244,17 +250,23 @@ public final class Threads implements AutoCloseable {
         LogHolder.LOG.warn("node={} {} log lines were dropped, because the log was not read fast enough", node, number);
     }
 
-    /** Returns how often others have interrupted the calling thread; 0 unless it belongs to a node. */
+    /** Returns how often other threads have interrupted the calling thread; 0 unless it belongs to a node. */
     public static int interruptions() {
         return Thread.currentThread() instanceof NodeThread own ? own.interruptions() : 0;
     }
 
-    /** Clears an interruption that code of the application has left on the calling thread, and that would end its next wait. */
+    /**
+     * Clears an interrupt that application code has left on the calling thread, and that would abort the thread's next
+     * wait.
+     */
     public static void clearInterrupt() {
         boolean unused = Thread.interrupted();
     }
 
-    /** Returns whether a shutdown would wait for a thread in vain: it is the calling one, runs the shutdown, or has called {@code System.exit}. */
+    /**
+     * Returns true if a shutdown must not wait for a thread, because the thread is the calling thread, is running the
+     * shutdown, or has called {@code System.exit}.
+     */
     public static boolean isWaitingForShutdown(Thread thread) {
         return thread.equals(Thread.currentThread())
                 || (thread instanceof NodeThread own && own.isShuttingDown())
@@ -270,7 +282,7 @@ public final class Threads implements AutoCloseable {
         }
     }
 
-    /** Waits a limited time for a thread to end, unless it is the calling thread. */
+    /** Waits a limited time for a thread to exit, unless it is the calling thread. */
     public static void join(Thread thread, Duration most) {
         if (Thread.currentThread() == thread) {
             return;

@@ -9,7 +9,7 @@ public final class Backoff {
 
     private Backoff() {}
 
-    /** Returns the pause after this one. */
+    /** Returns the next pause: twice the given pause, but at most the maximum. */
     public static Duration next(Duration pause, Duration max) {
         return pause.compareTo(max.dividedBy(2)) < 0 ? pause.multipliedBy(2) : max;
     }

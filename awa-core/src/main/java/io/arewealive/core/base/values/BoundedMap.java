@@ -27,7 +27,7 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
         return new BoundedMap<>(maxSize, 16, 0.75f);
     }
 
-    /** Returns an empty set with the same limit. */
+    /** Returns an empty set that removes its oldest element when it exceeds the maximum size. */
     public static <T> Set<T> set(int maxSize) {
         return Collections.newSetFromMap(new BoundedMap<>(maxSize));
     }

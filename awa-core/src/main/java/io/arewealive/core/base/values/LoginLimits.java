@@ -7,13 +7,16 @@ import java.util.Properties;
 /** Timeouts for JDBC drivers that would otherwise wait forever for an unreachable server. Parameters in the JDBC URL take precedence. */
 public final class LoginLimits {
 
-    /** The timeout for a response, because no one closes the connection to a host that has disappeared. */
+    /** The timeout for a response. Without it, a connection to a host that has disappeared would stay open forever. */
     public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String SECONDS = Long.toString(RESPONSE_TIMEOUT.toSeconds());
     private static final String MILLIS = Long.toString(RESPONSE_TIMEOUT.toMillis());
 
-    /** PostgreSQL's driver cancels a statement over a second connection, and waits for that before it reports any result. */
+    /**
+     * The timeout for canceling a statement on PostgreSQL. The driver cancels over a second connection, and waits for
+     * that before it reports any result.
+     */
     private static final String CANCEL_SECONDS = "3";
 
     private static final Map<String, Map<String, String>> BY_URL = Map.of(

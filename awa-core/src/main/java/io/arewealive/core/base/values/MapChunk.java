@@ -79,7 +79,9 @@ final class MapChunk<V> {
         return keys == other.keys;
     }
 
-    /** Adds the keys that have another object as their value in a chunk with the same keys. */
+    /**
+     * Adds to the result the keys whose values are different objects in the other chunk, which must have the same keys.
+     */
     void addDifferences(MapChunk<V> other, List<String> result) {
         for (int i = 0; this != other && i < keys.length; i++) {
             if (values[i] != other.values[i]) {

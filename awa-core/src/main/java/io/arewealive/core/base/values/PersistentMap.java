@@ -15,17 +15,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable sorted map whose changed copies share most of their memory with it. Unlike the persistent maps of libraries, it uses that to find
- * the differences between two versions without visiting all entries.
+ * An immutable sorted map whose modified copies share most of their memory with the original. Unlike the persistent
+ * maps of common libraries, it uses this sharing to find the differences between two versions without visiting all
+ * entries.
  *
  * @param <V> the values, which are compared by identity when looking for differences
  */
-@SuppressWarnings("JdkObsolete") // its readers need no more than a SortedMap
+@SuppressWarnings("JdkObsolete") // callers need only a SortedMap, not a NavigableMap
 public final class PersistentMap<V> extends AbstractMap<String, V> implements SortedMap<String, V> {
 
     private static final int MAX_CHUNK = 64;
 
-    /** No chunk is empty. */
+    /** The entries, in ascending chunks. No chunk is empty. */
     private final List<MapChunk<V>> chunks;
 
     private final int size;
@@ -57,7 +58,7 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         return new PersistentMap<>(copy, count);
     }
 
-    /** Replaces the chunk of a key, and returns by how many entries it has grown. */
+    /** Sets or removes a key by replacing its chunk. Returns the change in the number of entries. */
     private static <V> int change(List<MapChunk<V>> chunks, String key, Optional<V> value) {
         if (chunks.isEmpty()) {
             chunks.add(MapChunk.empty());
@@ -76,7 +77,7 @@ public final class PersistentMap<V> extends AbstractMap<String, V> implements So
         return chunk.size() - before.size();
     }
 
-    /** Returns the keys that only one of the maps has, or that have another object as their value, in ascending order. */
+    /** Returns, in ascending order, the keys that only one of the maps has or whose values are different objects. */
     @SuppressWarnings("ReferenceEquality") // shared parts are recognized by their identity
     public List<String> differences(PersistentMap<V> other) {
         List<String> keys = new ArrayList<>();

@@ -5,19 +5,23 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** A stream in the format of RFC 1951 that has no last block, so that it can be continued without changing its beginning. */
+/**
+ * Writes and reads Deflate streams (RFC 1951) that have no final block, so that content can be appended without
+ * changing the existing bytes.
+ */
 public final class Deflate {
     private static final int BUFFER_BYTES = 2_048;
 
     private Deflate() {}
 
     /**
-     * Returns a stream with further content.
+     * Returns the stream with further content appended.
      *
-     * @param recent the end of the present content, of any length; repetitions of it take little space
+     * @param recent the end of the stream's current content, of any length; used as the dictionary, so that repetitions
+     *     of it take little space
      */
     public static Bytes append(Bytes stream, Bytes recent, Bytes content) {
-        // Large contents come from a busy log.
+        // Compress large contents for speed, because they come from a busy log.
         var deflater = new Deflater(
                 content.length() > 8 * BUFFER_BYTES ? Deflater.BEST_SPEED : Deflater.DEFAULT_COMPRESSION, true);
         try {

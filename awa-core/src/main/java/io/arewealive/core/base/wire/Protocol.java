@@ -19,13 +19,13 @@ public final class Protocol {
     /** From this version on, a clean restart does not count as flapping. */
     public static final int STEADY_RESTARTS = 3;
 
-    /** From this version on, the nodes of a large cluster monitor only their neighbours. */
+    /** From this version on, the nodes of a large cluster monitor only their neighbors. */
     public static final int NEIGHBOURS = 4;
 
     /** From this version on, observers of a large cluster pull the log from each other, and receive renewals of leases in batches. */
     public static final int IDLE_PULLS = 5;
 
-    /** From this version on, most renewals of the leases of leaderships are not written to the log. */
+    /** From this version on, leadership leases are mostly renewed by keep-alives, which are not written to the log. */
     public static final int KEEP_ALIVES = 6;
 
     /** From this version on, a cluster of more than twenty nodes has no JGroups view, and observers report to the leader through other nodes. */
@@ -34,13 +34,19 @@ public final class Protocol {
     /** From this version on, the observers of a large cluster may send their heartbeats half as often. */
     public static final int SLOW_HEARTBEATS = 8;
 
-    /** From this version on, the end of a lock is a second key of its lease. Earlier holders would misjudge the revision of an extended lock. */
+    /**
+     * From this version on, the expiry time of a lock is stored in a second key bound to its lease. A holder that runs
+     * an earlier version would misjudge the revision of an extended lock.
+     */
     public static final int LOCK_ENDS = 9;
 
-    /** From this version on, a node records which jobs it has, and obeys the requests of operators for them. */
+    /** From this version on, a node records which jobs it has, and obeys operator requests for those jobs. */
     public static final int STORED_JOBS = 10;
 
-    /** From this version on, a node that is away and has never reported its version does not count as an old one in the replicated state. */
+    /**
+     * From this version on, the replicated state no longer assumes an old version for an absent node that has never
+     * reported its version.
+     */
     public static final int UNKNOWN_VERSIONS = 11;
 
     /** From this version on, the database can be a member of the quorum. */
@@ -55,31 +61,43 @@ public final class Protocol {
     /** From this version on, a lease can be longer than 24 hours. */
     public static final int LONG_LEASES = 15;
 
-    /** From this version on, the Raft leader stores the open alerts for receivers, and each node the problems that only it knows. */
+    /**
+     * From this version on, the Raft leader stores the open alerts for receivers, and each node stores the problems
+     * that only it knows.
+     */
     public static final int ALERTS = 16;
 
-    /** From this version on, the stalls of a node that closely follow each other count once towards flapping. */
+    /** From this version on, stalls of a node in quick succession count only once toward flapping. */
     public static final int STALL_BURSTS = 17;
 
-    /** From this version on, a node publishes the events of alerts, and delivers events in turn with the others. Earlier ones ignore the records. */
+    /**
+     * From this version on, a node publishes alert events, and takes turns with the other nodes to deliver events.
+     * Earlier versions ignore the records for this.
+     */
     public static final int ALERT_EVENTS = 17;
 
-    /** From this version on, a new maintenance window of a node is independent of that of the cluster. */
+    /** From this version on, a new maintenance window of a node is independent of the cluster's maintenance window. */
     public static final int INDEPENDENT_MAINTENANCE = 17;
 
-    /** From this version on, the record of a candidate names its hooks. */
+    /** From this version on, the record of a leadership candidate names its hooks. */
     public static final int NAMED_HOOKS = 17;
 
     /** From this version on, a check can be limited to some nodes, and can name the service that it repairs. */
     public static final int TARGETED_CHECKS = 18;
 
-    /** From this version on, a node knows the slow stops and failed starts of packages, and the ids of the nodes that they list. */
+    /**
+     * From this version on, a node understands the slow stops and failed starts of failover packages, and the ids of
+     * the nodes that a package lists.
+     */
     public static final int PLANNED_OPERATIONS = 18;
 
     /** From this version on, independent writes to the key-value store can share one command. */
     public static final int SHARED_WRITES = 19;
 
-    /** From this version on, a node keeps the replication state in the records of its services current. Earlier ones ignore that field. */
+    /**
+     * From this version on, a node keeps the replication state in its service records up to date. Earlier versions
+     * ignore that field.
+     */
     public static final int REPLICATION_STATES = 20;
 
     /** From this version on, a node learns from its leader that writes are stalled, and can send the alert. */

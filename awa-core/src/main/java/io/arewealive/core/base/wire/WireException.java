@@ -2,7 +2,10 @@ package io.arewealive.core.base.wire;
 
 import java.io.Serial;
 
-/** The received data is malformed. This is an expected condition for data from a peer, which is then counted and dropped. */
+/**
+ * Thrown if received data is malformed. This is an expected condition for data from a peer, which is then counted and
+ * dropped.
+ */
 public final class WireException extends RuntimeException {
 
     @Serial

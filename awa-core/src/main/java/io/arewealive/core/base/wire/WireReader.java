@@ -72,7 +72,7 @@ public final class WireReader {
         return raw(length(max));
     }
 
-    /** Reads this many bytes, which have no length before them. */
+    /** Reads the given number of bytes, without a length prefix. */
     public Bytes raw(int length) {
         require(length);
         byte[] value = new byte[length];
@@ -81,7 +81,10 @@ public final class WireReader {
         return Bytes.owning(value);
     }
 
-    /** Reads like {@link #bytes}, but returns them with their length and the given number of bytes that follow. */
+    /**
+     * Reads like {@link #bytes}, but the result also includes the length prefix and the given number of following
+     * bytes.
+     */
     public Bytes framed(int max, int following) {
         int from = position;
         int length = length(max) + following;

@@ -115,10 +115,8 @@ public final class WireWriter {
 
     /** Returns all written bytes. If the buffer is full, it is not copied, and later writes allocate a new one. */
     public Bytes toBytes() {
-        return Bytes.owning(
-                size == buffer.length
-                        ? buffer
-                        : Arrays.copyOf(buffer, size)); // a full buffer is never written to again
+        // Sharing a full buffer is safe, because it is never written to again.
+        return Bytes.owning(size == buffer.length ? buffer : Arrays.copyOf(buffer, size));
     }
 
     private void reserve(int more) {

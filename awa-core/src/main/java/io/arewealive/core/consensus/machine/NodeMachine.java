@@ -308,11 +308,9 @@ public final class NodeMachine {
         long index = context.member().isCaughtUp() ? context.raft().commit() : 0;
         if (index != reportedIndex) {
             reportedIndex = index;
-            context.outbox()
-                    .emitFirst(new Effect.CommittedIndex(
-                            // Emitted before the replies, because a caller that receives a reply may use this index for
-                            // its next command.
-                            index));
+            // Emit the index before the replies, because a caller that receives a reply may use the index for its next
+            // command.
+            context.outbox().emitFirst(new Effect.CommittedIndex(index));
         }
     }
 

@@ -21,13 +21,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies other nodes when this process has ended, for whatever reason.
+ * Notifies other nodes when this process has exited, for whatever reason.
  *
- * <p>A shell beside this process, in its own session, reads from a pipe that closes when this process ends. It then checks that the process
- * no longer exists, and sends a secret, the exit proof, to the other nodes. They know the digest of the secret in advance.
+ * <p>A helper shell, in its own session, reads from a pipe that closes when this process exits. The shell then checks
+ * that the process no longer exists, and sends a secret, the exit proof, to the other nodes. They know the digest of
+ * the secret in advance.
  *
- * <p>If there is no shell, or if it is killed too, no notification is sent, and the other nodes wait for their usual timeouts. A shell that
- * has ended is replaced by one with the same secret. Thread-safe.
+ * <p>If there is no shell, or if it is killed too, no notification is sent, and the other nodes wait for their usual
+ * timeouts. A shell that has exited is replaced by a new shell with the same secret. Thread-safe.
  */
 public final class CrashNotifier implements AutoCloseable {
 
@@ -54,7 +55,11 @@ public final class CrashNotifier implements AutoCloseable {
         this(threads, ShellFinder.ofDefaultPath(), POLL_INTERVAL);
     }
 
-    /** @param look how often to check that the shell is running; it is replaced after at least twice this time */
+    /**
+     * Creates a notifier with the given shells and polling interval.
+     *
+     * @param look how often to check that the shell is running; it is replaced after at least twice this time
+     */
     CrashNotifier(Threads threads, ShellFinder shells, Duration look) {
         this.name = threads.node();
         this.shells = shells;
@@ -70,7 +75,7 @@ public final class CrashNotifier implements AutoCloseable {
         return HexFormat.of().formatHex(random);
     }
 
-    /** Returns the digest of the secret, which other nodes must know before this process ends. */
+    /** Returns the digest of the secret, which other nodes must know before this process exits. */
     public String secretDigest() {
         return digestOf(secret);
     }
@@ -113,7 +118,8 @@ public final class CrashNotifier implements AutoCloseable {
             while (!isClosed()) {
                 boolean lasted = watchProcess();
                 pause = lasted ? pollInterval : Backoff.next(pause, MAX_RESTART_DELAY);
-                if (!isClosed()) { // watchProcess may have taken the signal of close
+                // Check again before waiting, because watchProcess may have consumed the signal from close().
+                if (!isClosed()) {
                     awaitChange(pause);
                 }
             }
@@ -122,7 +128,10 @@ public final class CrashNotifier implements AutoCloseable {
         }
     }
 
-    /** Runs a shell until it ends or this notifier is closed. Returns whether it ran for at least one polling interval. */
+    /**
+     * Runs a shell until it exits or this notifier is closed. Returns true if the shell ran for at least one polling
+     * interval.
+     */
     private boolean watchProcess() throws InterruptedException {
         boolean lasted = false;
         try {
@@ -193,7 +202,7 @@ public final class CrashNotifier implements AutoCloseable {
         return isChanged;
     }
 
-    /** Signs off from the shell, which then ends without notifying other nodes. */
+    /** Tells the shell to exit without notifying other nodes. */
     @Override
     public void close() {
         synchronized (this) {

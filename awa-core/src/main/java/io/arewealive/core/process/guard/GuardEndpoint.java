@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
  */
 public record GuardEndpoint(String host, int port) {
 
-    /** The characters that a shell and its programs always interpret as a host. */
+    /**
+     * Matches the text that a shell and its programs always interpret as a host, and never as an option or shell
+     * syntax.
+     */
     private static final Pattern HOST = Pattern.compile("[0-9A-Za-z:][0-9A-Za-z.:%_-]*");
 
     /** Returns whether a shell can safely connect to this host. */

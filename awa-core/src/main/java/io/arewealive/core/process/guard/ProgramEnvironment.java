@@ -35,8 +35,8 @@ public final class ProgramEnvironment {
     }
 
     /**
-     * Returns the beginning of a command that resets ignored signals for its program; empty if the signal is not ignored, or if this
-     * machine cannot reset it.
+     * Returns the command prefix that restores the default action for SIGHUP in a program; empty if the signal is not
+     * ignored, or if this machine cannot reset it.
      */
     public static List<String> prefix() {
         return PREFIX;

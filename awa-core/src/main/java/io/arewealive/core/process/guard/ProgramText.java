@@ -13,14 +13,17 @@ import java.util.regex.Pattern;
 /**
  * Passes arguments and variables to a program unchanged, in any locale.
  *
- * <p>Java replaces each character that the character set of the locale lacks by a question mark, and without a locale that set is ASCII.
- * Such text is passed as octal escapes of its UTF-8 form instead, to a shell that decodes it and then executes the program. No text becomes
- * part of the script, and variables stay out of the process list.
+ * <p>Java replaces each character that the locale's character set lacks with a question mark, and without a locale that
+ * set is ASCII. Such text is therefore passed as octal escapes of its UTF-8 form to a shell, which decodes it and then
+ * executes the program. No text becomes part of the script, and variables stay out of the process list.
  */
 public final class ProgramText {
     private static final Charset LOCALE = localeCharset();
 
-    /** What Java encodes with. Before version 18, that follows {@code file.encoding}. */
+    /**
+     * The character set in which Java encodes arguments and variables. Before Java 18, it follows {@code
+     * file.encoding}.
+     */
     private static final Charset JAVA = Runtime.version().feature() < 18 ? Charset.defaultCharset() : LOCALE;
 
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
@@ -68,10 +71,10 @@ public final class ProgramText {
     static boolean isIntact(String text) {
         return text.indexOf(REPLACEMENT) < 0
                 || LOCALE.equals(UTF_8)
-                || OperatingSystem.isWindows(); // which has no LC_ALL
+                || OperatingSystem.isWindows(); // exempt, because Windows has no LC_ALL
     }
 
-    /** Returns the commands that decode the variables. */
+    /** Adds the variables to the environment, escaped where necessary. Returns the shell commands that decode them. */
     private static String putVariables(Map<String, String> environment, Map<String, String> variables)
             throws IOException {
         var script = new StringBuilder();
@@ -105,7 +108,10 @@ public final class ProgramText {
         return escaped.toString();
     }
 
-    /** The dot keeps the shell from removing line breaks at the end. */
+    /**
+     * Returns the shell commands that decode an escaped value. A temporary trailing dot keeps the shell from removing
+     * line breaks at the end.
+     */
     private static String decoding(String from, String to) {
         return to + "=$(printf %b. \"${" + from + "}\") || exit 126; " + to + "=${" + to + "%.}; ";
     }

@@ -34,7 +34,11 @@ public final class ShellFinder {
     private final String path;
     private final boolean inherits;
 
-    /** @param path the directories in which to search for programs, in the format of the variable PATH */
+    /**
+     * Creates a finder whose shells inherit only the path.
+     *
+     * @param path the directories in which to search for programs, in the format of the variable PATH
+     */
     public ShellFinder(String path) {
         this(path, false);
     }
@@ -49,7 +53,7 @@ public final class ShellFinder {
         return new ShellFinder(path, true);
     }
 
-    /** Returns the shells on the path of this process and in the usual directories. */
+    /** Returns a finder that searches the path of this process and the usual directories. */
     public static ShellFinder ofDefaultPath() {
         return new ShellFinder(Objects.requireNonNullElse(System.getenv("PATH"), "") + USUAL_PATH);
     }
@@ -81,7 +85,7 @@ public final class ShellFinder {
         Process process = start(name, argument, output, environment);
         try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(script))) {
             OutputStream pipe = process.getOutputStream();
-            // The script may come from a checkout with Windows line ends.
+            // Convert line endings, because the script may come from a Windows checkout.
             pipe.write(
                     new String(in.readAllBytes(), UTF_8).replace("\r\n", "\n").getBytes(UTF_8));
             pipe.write("end\n".getBytes(US_ASCII));
@@ -115,9 +119,8 @@ public final class ShellFinder {
         } else {
             builder.environment().keySet().removeIf(variable -> !variable.equals("PATH"));
         }
-        builder.environment()
-                .keySet()
-                .removeAll(List.of("BASH_ENV", "ENV")); // the shell would execute the files that they name
+        // Remove these variables, because the shell would execute the files that they name.
+        builder.environment().keySet().removeAll(List.of("BASH_ENV", "ENV"));
         Map<String, String> variables = new HashMap<>(environment);
         if (ProgramText.isIntact(path)) {
             variables.put("PATH", path);

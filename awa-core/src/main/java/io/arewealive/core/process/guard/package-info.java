@@ -1,4 +1,4 @@
-/** Notifies other nodes of the end of this process through a separate shell process. */
+/** Notifies other nodes through a separate shell process when this process exits. */
 @NullMarked
 package io.arewealive.core.process.guard;
 

@@ -68,7 +68,7 @@ public final class EventBus implements AutoCloseable {
     private synchronized void keep(Event event) {
         Deque<Event> events = recent.getOrDefault(event.stream(), new ArrayDeque<>());
         while (!events.isEmpty() && events.getLast().number() >= event.number()) {
-            events.removeLast(); // a new epoch has discarded it
+            events.removeLast(); // remove events that a new epoch has discarded
         }
         events.addLast(event);
         if (events.size() > MAX_RECENT) {
@@ -87,7 +87,7 @@ public final class EventBus implements AutoCloseable {
         return found;
     }
 
-    /** Removes all listeners and ends their threads, waiting a limited time for each. Idempotent. */
+    /** Removes all listeners and stops their threads, waiting a limited time for each. Idempotent. */
     @Override
     public void close() {
         synchronized (this) {

@@ -28,7 +28,7 @@ public final class KeyHistory {
     private long floor;
     private long last;
 
-    /** The greatest revision that a restore has taken back, as a new epoch does. */
+    /** The highest revision that a restore has rolled back, as happens in a new epoch. */
     private long revokedUpTo;
 
     private final AtomicLong restores = new AtomicLong();
@@ -39,14 +39,15 @@ public final class KeyHistory {
     private volatile Consumer<List<KvChange>> lockListener = changes -> {};
 
     /**
-     * Sets a callback for changes of AWA's own keys other than locks, to which no rule reacts. It is also called after many other changes, so that
-     * its reader does not fall behind. Called on the thread of the loop; must return immediately.
+     * Sets a callback for changes of AWA's own keys, except for lock keys, to which no rule reacts. The callback also
+     * runs after every few thousand other changes, so that its reader does not fall behind the history. Called on the
+     * loop thread; must return immediately.
      */
     public void setOwnKeyListener(Runnable call) {
         ownKeyListener = call;
     }
 
-    /** Sets a callback for the remaining changes of AWA's own keys, which are those of locks. */
+    /** Sets a callback for changes of AWA's lock keys. */
     public void setLockListener(Consumer<List<KvChange>> call) {
         lockListener = call;
     }
@@ -170,7 +171,7 @@ public final class KeyHistory {
         }
     }
 
-    /** Returns the known changes after a revision of keys with this prefix. */
+    /** Returns the known changes of keys with this prefix that follow the given revision. */
     public KvChanges since(String prefix, long revision, int limit) {
         lock.lock();
         try {
@@ -180,7 +181,10 @@ public final class KeyHistory {
         }
     }
 
-    /** Returns the changes after a revision of keys with this prefix. If there is none, waits for the first one, up to the given time. */
+    /**
+     * Returns the changes of keys with this prefix that follow the given revision. If there is none, waits up to the
+     * given time for the first change.
+     */
     public KvChanges since(String prefix, long revision, int limit, Duration wait) throws InterruptedException {
         long left = wait.toNanos();
         long from = revision;

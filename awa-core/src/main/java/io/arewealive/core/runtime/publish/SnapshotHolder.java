@@ -53,7 +53,7 @@ public final class SnapshotHolder {
         }
     }
 
-    /** Waits until a snapshot satisfies the condition, up to the given time. Returns whether one did. */
+    /** Waits up to the given time until a snapshot satisfies the condition. Returns false on timeout. */
     public boolean await(Predicate<NodeSnapshot> condition, Duration most) throws InterruptedException {
         long left = most.toNanos();
         lock.lock();

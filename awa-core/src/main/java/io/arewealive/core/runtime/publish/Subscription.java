@@ -77,7 +77,10 @@ final class Subscription implements AutoCloseable {
         }
     }
 
-    /** Returns the oldest queued event, or the resync events that replace dropped ones; nothing once this is closed. */
+    /**
+     * Waits for and returns the oldest queued event, or the resync events that replace dropped events. Returns an empty
+     * collection once this subscription is closed.
+     */
     private synchronized Collection<Event> next() throws InterruptedException {
         Threads.clearInterrupt();
         while (!closed && queue.isEmpty() && gaps.isEmpty()) {
@@ -110,9 +113,8 @@ final class Subscription implements AutoCloseable {
     private void deliver(Event event) {
         try {
             listener.onEvent(event);
-        } catch (
-                Throwable e) { // including errors such as an AssertionError or a missing class; the next event is still
-            // delivered
+        } catch (Throwable e) {
+            // Also catch errors, such as an AssertionError or a missing class, so that the next event is delivered.
             threads.failed("listener " + listener, e);
         }
     }

@@ -50,9 +50,9 @@ public final class CapacityCheck {
     /** Returns a problem if the given node is another node and its heap is too small for the configured store size. */
     public Optional<Problem> problem(NodeStatus node) {
         String configured = context.state().replicatedSettings().values().getOrDefault(ReplicatedSettings.KV_BYTES, "");
+        // Only an explicit setting is checked, because the default size fits on any node.
         long bytes = configured.isEmpty()
                 ? 0
-                // Only an explicit setting is checked, because the default size fits on any node.
                 : context.state().replicatedSettings().kvMaxBytes();
         return context.peers()
                 .factsOf(node.id())

@@ -333,9 +333,9 @@ public final class DatabaseDiscovery implements MachinePart {
         } else {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
+        // If the table shows this node's claim, form the cluster, even if the reply to the claim was lost.
         if (claimed.isPresent()
                 && claimed.equals(view.cluster())
-                // The table shows this node's claim, so form the cluster, even if the reply to the claim was lost.
                 && !entries.isForeign()) {
             isForming = true;
             replication.pause();

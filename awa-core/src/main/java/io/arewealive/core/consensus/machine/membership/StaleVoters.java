@@ -135,9 +135,9 @@ public final class StaleVoters implements MachinePart {
 
     /** Handles a node's reply to a status request. Returns whether its data is current. */
     public boolean answered(NodeId from, long incarnation, Message.PingReply answer) {
+        // A negative number marks the reply to askForStarts. Earlier versions report only their current incarnation.
         Optional<IncarnationHistory> starts = answer.number() < 0
                 ? Optional.of(answer.starts()
-                        // earlier versions report only their current incarnation
                         .orElse(IncarnationHistory.of(incarnation)))
                 : Optional.empty();
         return received(from, incarnation, starts, answer.facts());

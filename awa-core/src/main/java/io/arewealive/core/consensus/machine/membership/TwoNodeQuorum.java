@@ -308,10 +308,9 @@ public final class TwoNodeQuorum implements MachinePart {
         if (isFirst && !hasSameTieBreaker(other)) {
             return Optional.empty();
         }
-        boolean knowsMore =
-                // True if this node knows more about the record than the other node, which then cannot correct the
-                // record even as the leader.
-                isMine || isDoubtful || isRecordOutdated();
+        // True if this node knows more about the record than the other node, which then cannot correct the record even
+        // as the leader.
+        boolean knowsMore = isMine || isDoubtful || isRecordOutdated();
         boolean mayEnd = !decidesAlone && isAvailable(other) && (hasEverything(other) || (follows(other) && knowsMore));
         TieBreakerRecord both = nextRecord(other, Optional.empty());
         boolean isSaid = record.filter(both::hasSameContent).isPresent() && !isRecordOutdated() && !isDoubtful;

@@ -470,10 +470,10 @@ public final class NodePresence implements MachinePart {
                 .retainSendTimes(node ->
                         monitored.containsKey(node) || context.topology().view().contains(node));
         context.peers().retain(monitored.keySet());
+        // Clear the suspicion of deleted nodes, because they may return with the same id.
         suspectedNodes.stream()
                 .filter(node -> !monitored.containsKey(node))
                 .toList()
-                // Clear the suspicion of deleted nodes, because they may return with the same id.
                 .forEach(this::clearSuspicion);
         addresses.addAll(context.discovery().addresses());
         if (!context.discovery().awaitsAddresses()) {
