@@ -36,14 +36,15 @@ public final class ClusterSearch implements MachinePart {
         NodeSetup.JoinOptions joinOptions = context.setup().joinOptions();
         this.context = context;
         this.joining = new Joining(context, random);
-        this.bootstrap = joinOptions
-                .bootstrapMembers()
-                .filter(members -> !context.member().inCluster())
-                .map(members -> new BootstrapConsensus(context.self(), members, random, context.nanos()));
-        this.firstNode = joinOptions
-                .first()
-                .filter(wait -> !context.member().inCluster())
-                .map(wait -> new FirstNode(context, wait, random));
+        if (context.member().inCluster()) {
+            this.bootstrap = Optional.empty();
+            this.firstNode = Optional.empty();
+        } else {
+            this.bootstrap = joinOptions
+                    .bootstrapMembers()
+                    .map(members -> new BootstrapConsensus(context.self(), members, random, context.nanos()));
+            this.firstNode = joinOptions.first().map(wait -> new FirstNode(context, wait, random));
+        }
         this.status = new JoinStatus(context, joining, bootstrap, refusals, discoveryProblem);
     }
 
@@ -108,10 +109,9 @@ public final class ClusterSearch implements MachinePart {
 
     @Override
     public long deadlineNanos() {
-        long ofBootstrap = bootstrap
-                .filter(each -> !context.member().inCluster())
-                .map(BootstrapConsensus::deadlineNanos)
-                .orElse(Long.MAX_VALUE);
+        long ofBootstrap = context.member().inCluster()
+                ? Long.MAX_VALUE
+                : bootstrap.map(BootstrapConsensus::deadlineNanos).orElse(Long.MAX_VALUE);
         return Math.min(ofBootstrap, firstNode.map(FirstNode::deadlineNanos).orElseGet(joining::deadlineNanos));
     }
 

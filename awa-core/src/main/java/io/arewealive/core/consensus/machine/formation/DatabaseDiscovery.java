@@ -411,13 +411,19 @@ public final class DatabaseDiscovery implements MachinePart {
         return fencing()
                 .or(this::failureProblem)
                 .or(exclusion::problem)
-                .or(() -> obstacle.filter(unused -> !context.raft().quorum())
-                        .map(waiting -> problem(
-                                ProblemCode.FORMATION_WAITS,
-                                Severity.WARNING,
-                                waiting.reason(),
-                                waiting.remedy() + Exclusion.loopbackHint(context))))
+                .or(this::formationProblem)
                 .or(outside::problem);
+    }
+
+    private Optional<Problem> formationProblem() {
+        if (context.raft().quorum()) {
+            return Optional.empty();
+        }
+        return obstacle.map(waiting -> problem(
+                ProblemCode.FORMATION_WAITS,
+                Severity.WARNING,
+                waiting.reason(),
+                waiting.remedy() + Exclusion.loopbackHint(context)));
     }
 
     private Optional<Problem> fencing() {

@@ -63,9 +63,9 @@ final class Exclusion {
      */
     void tableRead() {
         boolean wasReported = context.discovery().hasReportedExclusion();
-        Optional<NodeId> headWriter =
-                view.head().filter(any -> !view.head().equals(lastHead)).flatMap(LogHead::owner);
-        lastHead = view.head();
+        Optional<LogHead> head = view.head();
+        Optional<NodeId> headWriter = head.equals(lastHead) ? Optional.empty() : head.flatMap(LogHead::owner);
+        lastHead = head;
         Map<NodeId, Watched> found = new TreeMap<>();
         view.instances()
                 .filter(entry -> !context.raft().quorum() && isActiveStranger(entry))

@@ -134,7 +134,7 @@ final class LogTakeover {
         registeredNanos =
                 isRegistered ? OptionalLong.of(registeredNanos.orElse(context.nanos())) : OptionalLong.empty();
         isAlone = isRegistered && view.instances().count() == 1;
-        Optional<LogHead> head = view.head().filter(any -> view.isCurrent());
+        Optional<LogHead> head = view.isCurrent() ? view.head() : Optional.empty();
         hasSeenPlainLog |= head.map(LogHead::log)
                 .filter(log -> log.hasContent() && !log.isCompressed())
                 .isPresent();
@@ -235,7 +235,7 @@ final class LogTakeover {
      * from the database.
      */
     boolean prepareEpoch() {
-        Optional<LogHead> needed = view.head().filter(head -> view.hasLog() && isAhead());
+        Optional<LogHead> needed = view.hasLog() && isAhead() ? view.head() : Optional.empty();
         whole = whole.filter(loaded ->
                 needed.map(LogHead::log).equals(Optional.of(loaded.head().log())));
         if (needed.isPresent() && whole.isEmpty() && mayTakeOver()) {

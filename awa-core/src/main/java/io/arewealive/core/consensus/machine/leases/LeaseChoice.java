@@ -89,13 +89,14 @@ public final class LeaseChoice {
             knowsSettingsSince = OptionalLong.of(context.nanos());
         }
         cpuLimit = setup.cpuLimit().get();
-        Optional<Cause> wanted = findCause()
-                .filter(any -> knowsSettingsSince.isPresent()
-                        && setup.isAllowed()
-                                .test(context.state().replicatedSettings().values()));
+        Optional<Cause> cause = findCause();
+        boolean isWanted = cause.isPresent()
+                && knowsSettingsSince.isPresent()
+                && setup.isAllowed().test(context.state().replicatedSettings().values());
+        Optional<Cause> wanted = isWanted ? cause : Optional.empty();
         Duration timeout = wanted.isPresent() ? InstanceEntry.timeoutFor(setup.longLease()) : Duration.ZERO;
         context.discovery().requireTimeout(timeout);
-        Optional<Cause> next = wanted.filter(any -> context.discovery().hasPublished(timeout));
+        Optional<Cause> next = context.discovery().hasPublished(timeout) ? wanted : Optional.empty();
         if (!hasChosen && knowsSettingsSince.isPresent()) {
             hasChosen =
                     next.equals(wanted) || context.nanos() - knowsSettingsSince.getAsLong() >= MAX_FIRST_CHOICE_NANOS;

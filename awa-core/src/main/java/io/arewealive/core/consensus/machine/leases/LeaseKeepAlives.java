@@ -94,8 +94,8 @@ public final class LeaseKeepAlives implements MachinePart {
     /** Renews leases for a caller on this node, with or without the log. */
     public void renew(Input.Submit request) {
         var renewal = new Renewal(request, context.nanos());
-        Optional<NodeId> leader = context.leader().filter(node -> mayBypassLog(request));
-        if (leader.isEmpty()) {
+        Optional<NodeId> leader = context.leader();
+        if (leader.isEmpty() || !mayBypassLog(request)) {
             writeToLog(renewal);
             return;
         }

@@ -124,10 +124,10 @@ final class LockExpiry {
             Optional<String> name =
                     context.state().kv().findLock(lock.term().lease()).filter(WorkNames::isOfLock);
             if (name.isPresent() && isCurrent(lock)) {
-                long waitMillis = ClockRange.of(context)
-                        .filter(clocks -> context.member().isCaughtUp())
-                        .map(clocks -> check(lock, KvKeys.OWN + KvState.LOCK_ENDS + name.get(), clocks))
-                        .orElse(CLOCK_POLL_MILLIS);
+                Optional<ClockRange> clocks = ClockRange.of(context);
+                long waitMillis = clocks.isPresent() && context.member().isCaughtUp()
+                        ? check(lock, KvKeys.OWN + KvState.LOCK_ENDS + name.get(), clocks.get())
+                        : CLOCK_POLL_MILLIS;
                 checks.add(new Check(context.nanos() + waitMillis * 1_000_000, lock));
             } else {
                 locks.remove(lock.term().lease(), lock);

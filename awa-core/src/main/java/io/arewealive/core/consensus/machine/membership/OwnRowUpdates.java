@@ -90,9 +90,10 @@ public final class OwnRowUpdates {
         refusal = applied.outcome()
                 .filter(Outcome.Refused.class::isInstance)
                 .map(outcome -> SharedTexts.forAdministrator(context.setup().remedyStyle(), outcome.message()));
-        refusal.filter(message -> !refusal.equals(before))
-                .ifPresent(message -> context.emit(new Effect.LogLine(
-                        Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
+        if (!refusal.equals(before)) {
+            refusal.ifPresent(message -> context.emit(new Effect.LogLine(
+                    Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
+        }
         if (refusal.isPresent()) {
             // Retry sooner if this node has no row: it cannot work without one, and its predecessor may be about to
             // count as lost.

@@ -443,13 +443,15 @@ public final class TwoNodeQuorum implements MachinePart {
         if (other.isEmpty()) {
             boolean isWanted = context.raft().membership().voters().size() == 1
                     && !context.member().tieBreaker().isReached();
-            return problem.filter(unused -> isWanted)
-                    .map(reason -> problem(
-                            ProblemCode.TIE_BREAKER_UNAVAILABLE,
-                            Severity.WARNING,
-                            "the tie-breaker (awa.tie-breaker) cannot be reached, and without it two nodes cannot replace each other: "
-                                    + reason,
-                            REPAIR_REMEDY));
+            if (!isWanted) {
+                return Optional.empty();
+            }
+            return problem.map(reason -> problem(
+                    ProblemCode.TIE_BREAKER_UNAVAILABLE,
+                    Severity.WARNING,
+                    "the tie-breaker (awa.tie-breaker) cannot be reached, and without it two nodes cannot replace each other: "
+                            + reason,
+                    REPAIR_REMEDY));
         }
         String name = context.nameOf(other.get());
         if (!context.member().tieBreaker().isReached()) {
@@ -499,13 +501,15 @@ public final class TwoNodeQuorum implements MachinePart {
                     "repair the network between the two nodes, or start " + name + RECOVERY_REMEDY
                             + context.setup().recovery()));
         }
-        return named.filter(it -> isAvailable(other.get()))
-                .map(it -> problem(
-                        ProblemCode.NO_REDUNDANCY,
-                        Severity.INFO,
-                        "losing " + context.nameOf(it)
-                                + " would block writes: the other node is still fetching the changes that it missed",
-                        "wait a moment"));
+        if (!isAvailable(other.get())) {
+            return Optional.empty();
+        }
+        return named.map(it -> problem(
+                ProblemCode.NO_REDUNDANCY,
+                Severity.INFO,
+                "losing " + context.nameOf(it)
+                        + " would block writes: the other node is still fetching the changes that it missed",
+                "wait a moment"));
     }
 
     private static Problem problem(ProblemCode code, Severity severity, String message, String remedy) {

@@ -235,8 +235,7 @@ public final class NodePresence implements MachinePart {
             }
             return;
         }
-        Optional<NodeId> leader =
-                context.raft().leader().filter(node -> context.member().inCluster());
+        Optional<NodeId> leader = context.member().inCluster() ? context.raft().leader() : Optional.empty();
         boolean isRepeated = !context.isLeader() && context.nanos() - catchUpAskedNanos >= CATCH_UP_REPEAT_NANOS;
         if (leader.isPresent() && (!leader.equals(catchUpSource) || isRepeated)) {
             catchUpSource = leader;

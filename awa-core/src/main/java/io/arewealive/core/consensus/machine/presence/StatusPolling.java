@@ -113,7 +113,9 @@ public final class StatusPolling implements MachinePart {
     /** Returns this node's reply to a status request. */
     public Message.PingReply answer(Message.Ping ask) {
         return new Message.PingReply(
-                ask.number(), ownFacts(), Optional.of(context.setup().starts()).filter(starts -> ask.number() < 0));
+                ask.number(),
+                ownFacts(),
+                ask.number() < 0 ? Optional.of(context.setup().starts()) : Optional.empty());
     }
 
     public void answered(NodeId from, Message.PingReply answer) {
@@ -228,10 +230,9 @@ public final class StatusPolling implements MachinePart {
                     .filter(node -> !context.isOnline(node))
                     .toList();
             searchTurns.take(silent, 1).forEach(this::ask);
-            context.discovery()
-                    .lastLeader()
-                    .filter(leader -> context.discovery().worksElsewhere())
-                    .ifPresent(this::ask);
+            if (context.discovery().worksElsewhere()) {
+                context.discovery().lastLeader().ifPresent(this::ask);
+            }
         }
     }
 

@@ -21,6 +21,7 @@ import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,9 +62,10 @@ final class InstanceProblems {
         update(nodes);
         Instant now = Instant.ofEpochMilli(context.wallMillis());
         lost.unreplaced(now).forEach(each -> found.add(unreplaced(each)));
-        lost.lastCrash()
-                .filter(any -> lost.crashes().areTooMany(now))
-                .ifPresent(last -> found.add(crashing(lost.crashes(), last)));
+        Optional<Turnover> lastCrash = lost.lastCrash();
+        if (lastCrash.isPresent() && lost.crashes().areTooMany(now)) {
+            found.add(crashing(lost.crashes(), lastCrash.get()));
+        }
         int minimum = context.state().replicatedSettings().minInstances();
         long running = nodes.stream().filter(InstanceProblems::isRunning).count();
         if (running < minimum && context.raft().quorum()) {

@@ -73,9 +73,11 @@ final class LogView {
         if (id.equals(context.self())) {
             return OptionalLong.of(context.raft().applied());
         }
+        if (!context.liveness().isMonitored(id)) {
+            return OptionalLong.empty();
+        }
         return context.peers()
                 .factsOf(id)
-                .filter(facts -> context.liveness().isMonitored(id))
                 .map(facts -> OptionalLong.of(facts.applied()))
                 .orElseGet(OptionalLong::empty);
     }

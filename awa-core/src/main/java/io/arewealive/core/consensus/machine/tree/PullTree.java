@@ -87,12 +87,14 @@ public final class PullTree {
         boolean applies = context.topology().isLargeCluster()
                 && context.member().isCaughtUp()
                 && !context.raft().membership().needsObserverCopies();
-        Optional<Basis> current = Optional.of(new Basis(
+        Optional<NodeId> leader = settledLeader(); // also tracks leader changes while there is no tree
+        Optional<Basis> current = applies
+                ? Optional.of(new Basis(
                         context.epoch(),
                         context.raft().applied(),
                         context.raft().membership(),
-                        settledLeader()))
-                .filter(any -> applies);
+                        leader))
+                : Optional.empty();
         if (!current.equals(basis)) {
             basis = current;
             Optional<Tiers> arranged = current.map(this::arrange);
@@ -122,7 +124,7 @@ public final class PullTree {
             leaderChangedNanos = context.nanos();
         }
         boolean isNew = context.nanos() - leaderChangedNanos < NEW_LEADER_NANOS;
-        return previousLeader.filter(any -> isNew).or(() -> leader);
+        return isNew && previousLeader.isPresent() ? previousLeader : leader;
     }
 
     private Tiers arrange(Basis current) {
