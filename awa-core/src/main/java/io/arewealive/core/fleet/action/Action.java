@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A queued action on a service or an instance. It is stored until it has completed.
+ * A queued action on a service or an instance. The action stays in the store until it has completed.
  *
- * @param id its number, in ascending order
+ * @param id the action number; later actions have higher numbers
  * @param order what to do
- * @param when the condition that must be fulfilled before it starts
+ * @param when the condition that must be fulfilled before the action starts
  * @param after the id of the action that must complete first, if there is one
- * @param options its options
- * @param author who requested it
- * @param progress its progress
+ * @param options the expiry, retries and other options
+ * @param author who requested the action
+ * @param progress the current state and attempt
  */
 public record Action(
         long id,
@@ -28,12 +28,12 @@ public record Action(
         ActionProgress progress) {
 
     /**
-     * After this number of attempts, an idempotent action is no longer repeated just because its node failed: the action itself may be the
-     * cause. Its retries still apply.
+     * The maximum number of attempts for an idempotent action whose node keeps failing. The limit exists because the
+     * action itself may cause the node failures. Beyond the limit, only the configured retries apply.
      */
     private static final int MAX_ATTEMPTS_AFTER_NODE_FAILURE = 4;
 
-    /** Returns an automatic restart that this node is running. */
+    /** Creates the action for an automatic restart of a service, already marked as running on this node. */
     public static Action repair(long id, String service, Assignment self, Instant now) {
         return new Action(
                 id,
@@ -49,12 +49,18 @@ public record Action(
         return progress.state() == state;
     }
 
-    /** Returns whether it needs a decision of an operator to continue. */
+    /**
+     * Returns true if this action has failed or has an unknown outcome, so that an operator must decide how to
+     * continue.
+     */
     public boolean isStuck() {
         return is(ActionState.FAILED) || is(ActionState.UNKNOWN);
     }
 
-    /** Returns whether its target is down for no planned reason: this is a repair, or an earlier attempt has failed to make it run. */
+    /**
+     * Returns true if the target is down because of a failure, and not by plan. That is the case if this action is an
+     * automatic restart, or if an earlier attempt failed to start the target.
+     */
     public boolean followsFailure() {
         return options.isRepair() || (progress.attempt() > 1 && order.type().expectsRunning());
     }
@@ -63,7 +69,10 @@ public record Action(
         return isStuck() && progress.assignment().isEmpty();
     }
 
-    /** Returns whether it is a promote that has begun. Even a failed attempt may have made its service a master. */
+    /**
+     * Returns true if this is a promote action that has started. Even a failed attempt may have made the service a
+     * master.
+     */
     boolean mayHavePromoted() {
         return order.type() == ActionType.PROMOTE && progress.assignment().isPresent();
     }
@@ -72,12 +81,15 @@ public record Action(
         return new Action(id, order, when, after, options, author, next);
     }
 
-    /** Returns a copy that this node is running. */
+    /** Returns a copy of this action that is marked as running on the given node. */
     public Action started(Assignment turn, Instant now) {
         return with(progress.startedBy(turn, now));
     }
 
-    /** Returns a copy after a failure: waiting for another attempt if retries are left. */
+    /**
+     * Returns a copy of this action after a failed attempt. The copy waits for another attempt if retries are left, and
+     * is marked as failed otherwise.
+     */
     public Action failed(String why, Instant now) {
         return with(
                 progress.attempt() <= options.retries()
@@ -85,12 +97,18 @@ public record Action(
                         : progress.ended(ActionState.FAILED, why, now));
     }
 
-    /** Returns a copy that has failed because it must not start. Its retries do not apply. */
+    /**
+     * Returns a copy of this action that is marked as failed because the action is not allowed to start. Retries do not
+     * apply.
+     */
     Action refused(String why, Instant now) {
         return with(progress.ended(ActionState.FAILED, why, now));
     }
 
-    /** Returns a copy after its node failed: waiting for another attempt if it is idempotent. */
+    /**
+     * Returns a copy of this action after the node that ran it has failed. An idempotent action is retried up to a
+     * limit; any other action is marked as having an unknown outcome.
+     */
     Action nodeFailed(Instant now) {
         String why = progress.assignment().map(Assignment::name).orElse("its node")
                 + " failed or was restarted while it ran this, so the outcome is unknown";
@@ -100,7 +118,10 @@ public record Action(
         return progress.attempt() < MAX_ATTEMPTS_AFTER_NODE_FAILURE ? with(progress.again(why, now)) : failed(why, now);
     }
 
-    /** Returns a copy without previous attempts. Its last failure, and a promote that has begun, remain recognizable. */
+    /**
+     * Returns a waiting copy of this action with the attempt count reset. The copy keeps the last failure reason and,
+     * for a promote that has started, the node assignment, so that both remain recognizable.
+     */
     public Action retried(Instant now) {
         Optional<Assignment> last = mayHavePromoted() ? progress.assignment() : Optional.empty();
         return with(new ActionProgress(ActionState.WAITING, now, 1, last, progress.problem()));

@@ -4,12 +4,12 @@ import io.arewealive.core.fleet.service.Level;
 import java.util.Optional;
 
 /**
- * The condition for the start of an action: something at an address is in a certain state.
+ * The condition that an action waits for: a resource at a given address must be in a given state.
  *
  * @param level the level of the resource
- * @param ip its address; empty for any address
- * @param state its state, as in {@link io.arewealive.heartbeat.StateCode#text}
- * @param name its name; empty for any resource at the address
+ * @param ip the address of the resource; empty for any address
+ * @param state the required state, as in {@link io.arewealive.heartbeat.StateCode#text}
+ * @param name the name of the resource; empty for any resource at the address
  */
 public record ActionCondition(Level level, String ip, String state, Optional<String> name) {
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Creates the events that report changes of actions. Has no side effects. */
 public final class ActionEvents {
 
-    /** The detail that tells the requester of a completed action what was not verified. */
+    /** The key of the event detail that tells the requester of a completed action which verification was skipped. */
     public static final String CAVEAT = "caveat";
 
     private static final int MAX_LISTED = 10;
@@ -47,7 +47,7 @@ public final class ActionEvents {
         return notice(action, Severity.INFO, "repair", " begins" + by(action) + ", after its failure: " + failure);
     }
 
-    /** Reports that the action of a check has run. */
+    /** Creates the event that reports that the repair action of a failed check has run. */
     public static ClusterEventDraft ofCheck(LocalCheck check, String failure, String outcome) {
         return new ClusterEventDraft(
                 EventType.ACTION,
@@ -71,7 +71,7 @@ public final class ActionEvents {
         return new ClusterEventDraft(event.type(), event.severity(), event.subject(), event.message(), details);
     }
 
-    /** Reports that an action went wrong, and whether it is retried. */
+    /** Creates the event that reports a failed action and whether the action will be retried. */
     public static ClusterEventDraft failed(Action action) {
         String state = action.isStuck() ? action.progress().state().name().toLowerCase(java.util.Locale.ROOT) : "again";
         return notice(

@@ -6,11 +6,12 @@ import java.util.Optional;
 /**
  * The options of an action.
  *
- * @param expires the time at which it fails if it has not started; empty if it never expires
+ * @param expires the time at which the action fails if it has not started; empty if it never expires
  * @param retries the number of further attempts after a failure
- * @param idempotent whether it may be repeated safely, so that it also runs again if its outcome is unknown
- * @param isRepair whether a node has begun it after a failure. It is deleted if it goes wrong: the failure itself remains a problem
- * @param skipsReplicationCheck whether a switch may promote a replica that lacks data
+ * @param idempotent whether the action may be repeated safely, so that it also runs again if its outcome is unknown
+ * @param isRepair whether a node started the action automatically after a service failure. A failed repair is deleted
+ *     from the queue, because the service failure is still reported as a problem
+ * @param skipsReplicationCheck whether a master switch may promote a replica that lacks data
  */
 public record ActionOptions(
         Optional<Instant> expires, int retries, boolean idempotent, boolean isRepair, boolean skipsReplicationCheck) {

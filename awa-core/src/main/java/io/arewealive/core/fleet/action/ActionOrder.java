@@ -9,11 +9,11 @@ import java.util.Optional;
  * @param level the level of the target
  * @param type the type of the action
  * @param name the name of the service or the instance
- * @param counterpart the other service of a switch: the one that takes over the role of this one, or whose role this one takes over
+ * @param counterpart the other service in a master switch: the new master for a demote, or the old master for a promote
  */
 public record ActionOrder(Level level, ActionType type, String name, Optional<String> counterpart) {
 
-    /** Creates an order that is not part of a switch. */
+    /** Creates an order that is not part of a master switch. */
     public ActionOrder(Level level, ActionType actionType, String name) {
         this(level, actionType, name, Optional.empty());
     }

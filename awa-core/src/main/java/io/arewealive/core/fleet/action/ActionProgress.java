@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * The progress of an action.
  *
- * @param state its state
+ * @param state the state of the action
  * @param since when this state began
  * @param attempt the number of the current or next attempt, starting at 1
- * @param assignment the node that runs it, or that ran it last
- * @param problem the reason of the last failure
+ * @param assignment the node that runs the action, or that ran it last
+ * @param problem the reason for the last failure
  */
 public record ActionProgress(
         ActionState state, Instant since, int attempt, Optional<Assignment> assignment, Optional<String> problem) {
@@ -20,9 +20,10 @@ public record ActionProgress(
     /**
      * The node that runs an action.
      *
-     * @param node its id
-     * @param name its name
-     * @param start the number of its start, which tells whether it was restarted meanwhile
+     * @param node the node id
+     * @param name the node name
+     * @param start the incarnation number of the node, which reveals whether the node has restarted since the
+     *     assignment
      */
     public record Assignment(NodeId node, String name, long start) {}
 

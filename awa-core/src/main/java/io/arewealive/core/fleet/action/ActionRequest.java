@@ -6,9 +6,9 @@ import java.util.Optional;
  * A request to add an action to the queue.
  *
  * @param order what to do
- * @param when the condition that must be fulfilled before it starts
+ * @param when the condition that must be fulfilled before the action starts
  * @param follows whether the previous action of the same command must complete first
- * @param options its options
+ * @param options the expiry, retries and other options
  */
 public record ActionRequest(ActionOrder order, Optional<ActionCondition> when, boolean follows, ActionOptions options) {
 

@@ -12,21 +12,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The steps of an action on a service or an instance, which verify that the target reaches the intended state. An ambiguous result of a probe proves
- * neither success nor failure. Has no side effects.
+ * Builds the steps of an action on a service or an instance. The steps run the commands, and use probes to verify that
+ * the target reaches the intended state. An ambiguous probe result proves neither success nor failure. Has no side
+ * effects.
  *
- * @param target its definition on the node that runs the action
- * @param isDemoted whether an action has made it a replica, although its settings make it the master
+ * @param target the definition of the target on the node that runs the action
+ * @param isDemoted whether an action has made the target a replica, although its settings make it the master
  */
 public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
 
-    /** An error may come from a daemon that drains, which would block the start, or from a proxy, which never falls silent. */
+    /**
+     * How long to wait after a stop command for the target to stop answering with errors. The errors may come from a
+     * daemon that is still draining and would block the next start. The wait is limited because they may also come from
+     * a proxy, which never stops answering.
+     */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration SYSTEMD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /** Returns the first step. */
+    /** Returns the first step of the action. */
     public Step of(ActionOrder order) {
         return switch (order.type()) {
             case START -> target.level() == Level.SERVICES ? startUnlessServing(Step.DONE) : start(ActionType.START);
@@ -40,14 +45,20 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
         };
     }
 
-    /** The same after a failed attempt, which may have started a former master without demoting it. */
+    /**
+     * Returns the first step for a retry of a failed action. A retried start restores the role even if the service is
+     * already running, because the failed attempt may have started a demoted master without demoting it again.
+     */
     public Step ofRetry(ActionOrder order) {
         return order.type() == ActionType.START && target.level() == Level.SERVICES
                 ? startUnlessServing(restoreRole())
                 : of(order);
     }
 
-    /** Returns the first step of an automatic restart. Its request may have been delayed, so the failure is verified once more. */
+    /**
+     * Returns the first step of an automatic restart. The step probes the service again to verify the failure, because
+     * the restart may have been delayed.
+     */
     public Step ofRepair() {
         return new Step.Observe((found, nanos) ->
                 found.justifies(Evidence.RESTART) ? restart() : Step.failed("it has not begun: the failure is over"));
@@ -68,7 +79,10 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
                 : stop(ActionType.STOP, found -> !found.serves(), start(ActionType.START));
     }
 
-    /** Does not wait for an instance, which takes long: actions that need it wait for its state. */
+    /**
+     * Runs a start or restart command, and then waits until the service responds. Does not wait for an instance,
+     * because booting takes long; actions that need the instance wait for its state instead.
+     */
     private Step start(ActionType command) {
         return run(
                 command,
@@ -77,7 +91,10 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
                         : awaitResponse(nanos, nanos + target.actionTimeout().toNanos()));
     }
 
-    /** Waits for a started service. It asks systemd in between, because waiting for a failed unit would only delay its repair. */
+    /**
+     * Waits until a started service responds. Polls systemd during the wait and fails early if the unit is down,
+     * because waiting for a failed unit would only delay its repair.
+     */
     private Step awaitResponse(long nanos, long endNanos) {
         Supplier<UnitState> units = target.handling().units().orElse(null);
         long untilNanos = units == null ? endNanos : nanos + Math.min(endNanos - nanos, SYSTEMD_INTERVAL.toNanos());
@@ -97,7 +114,10 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
         });
     }
 
-    /** A daemon such as Redis starts with the role in its own configuration, and would be a second master. */
+    /**
+     * Runs the demote command again after a demoted service has started. A daemon such as Redis starts with the role in
+     * its own configuration, and would otherwise be a second master.
+     */
     private Step restoreRole() {
         return isDemoted && target.actions().containsKey(ActionType.DEMOTE.word())
                 ? new Step.Run(
@@ -109,9 +129,11 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
     }
 
     /**
-     * Runs the command even if the target does not serve, because it may hang.
+     * Runs a stop or remove command, and waits until the target has stopped. The command runs even if the target is not
+     * serving, because the target may be hung.
      *
-     * @param excuses the results after which a failure of the command is ignored, if the target did not serve before it either
+     * @param excuses selects the probe results for which a failure of the command is ignored, provided that the target
+     *     was not serving before the command either
      */
     private Step stop(ActionType command, Predicate<Observation> excuses, Step next) {
         return new Step.Observe((before, began) -> new Step.Run(command, (failure, nanos) -> {
@@ -123,7 +145,11 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
         }));
     }
 
-    /** A final stop mutes the alert, so it needs proof. Silence is all that a machine without a status command can show. */
+    /**
+     * Returns true if the probe result proves that the target has stopped. Proof is required because a completed stop
+     * or remove mutes the target's alerts. For an instance, getting no response counts as proof, because a machine
+     * without a status command offers no other evidence.
+     */
     private boolean isGone(Observation found) {
         return found.presence() == Presence.ABSENT
                 || found.presence() == Presence.REFUSED

@@ -10,21 +10,21 @@ import java.util.Optional;
 
 /** The types of actions on services and instances. */
 public enum ActionType {
-    /** Starts it. */
+    /** Starts the target. */
     START(StateCode.STARTING),
-    /** Stops it. */
+    /** Stops the target. */
     STOP(StateCode.STOPPING),
-    /** Restarts it, or starts it if it is not running. */
+    /** Restarts the target, or starts it if it is not running. */
     RESTART(StateCode.STARTING),
-    /** Installs everything that it needs except its programs. */
+    /** Installs everything that the target needs, except its programs. */
     INSTALL(StateCode.INSTALLING),
-    /** Removes it completely. */
+    /** Removes the target completely. */
     REMOVE(StateCode.REMOVING),
-    /** Installs its programs. */
+    /** Installs the programs of the target. */
     BOOTSTRAP(StateCode.INSTALLING),
-    /** Makes it the master of its kind. */
+    /** Makes the service the master of its group. */
     PROMOTE(StateCode.STARTING),
-    /** Makes a master a slave. */
+    /** Turns a master into a slave. */
     DEMOTE(StateCode.STOPPING);
 
     private static final String BOOTSTRAPS = "bootstrap_";
@@ -35,13 +35,16 @@ public enum ActionType {
         this.stateWhileRunning = shown;
     }
 
-    /** Finds a type by its word. ScrambleDB's {@code bootstrap_ncc} and similar words mean {@link #BOOTSTRAP}. */
+    /**
+     * Finds an action type by its command name. ScrambleDB's {@code bootstrap_ncc} and similar names mean {@link
+     * #BOOTSTRAP}.
+     */
     public static Optional<ActionType> find(String word) {
         String plain = word.startsWith(BOOTSTRAPS) ? BOOTSTRAP.word() : word;
         return Arrays.stream(values()).filter(each -> each.word().equals(plain)).findFirst();
     }
 
-    /** Returns its name in commands and settings. */
+    /** Returns the name of this action type as used in commands and settings. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -60,7 +63,7 @@ public enum ActionType {
         };
     }
 
-    /** Returns what an operator can do about an action of this type that went wrong. */
+    /** Returns advice for an operator on how to retry, skip or cancel a failed action of this type. */
     public String remedy(long id, Wording wording) {
         String cancel = wording.name(Remedies.cancelAction(id));
         String forget = wording.name(Remedies.forgetAction(id));

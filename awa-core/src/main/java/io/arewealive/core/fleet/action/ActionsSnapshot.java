@@ -28,15 +28,16 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Decides which node runs which action, based on a consistent snapshot. Every node makes the same decisions from the same data without
- * communication; if two nodes write at the same time, the store accepts only one of the writes. Has no side effects.
+ * Decides which node runs which action, based on a consistent snapshot. Every node makes the same decisions from the
+ * same data without communication; if two nodes write at the same time, the store accepts only one of the writes. Has
+ * no side effects.
  *
  * @param actions the actions by id
- * @param available the available nodes that can run actions
- * @param probers also those that are away
+ * @param available the online nodes that can run actions
+ * @param probers all nodes that can run actions, including offline nodes
  * @param states the states of services and instances, by key, with their current roles
- * @param isInMaintenance tells by its key whether a resource is in maintenance
- * @param isStopped tells by its key whether a resource was stopped by an action
+ * @param isInMaintenance tests whether the resource with a given key is in maintenance
+ * @param isStopped tests whether the resource with a given key was stopped by an action
  * @param nodes the nodes in the node table
  * @param now the current time
  */
@@ -75,7 +76,7 @@ public record ActionsSnapshot(
                             .assignment()
                             .filter(turn -> !isLost(turn, self))
                             .isEmpty()) {
-                // After a quick restart, only the node itself knows that the action was lost.
+                // Always handle this node's own lost actions, because other nodes do not notice a quick restart.
                 boolean wasOwn =
                         action.progress().assignment().map(Assignment::node).equals(Optional.of(self.node()));
                 if (wasOwn || ifDecidedHere(action, self).isPresent()) {
@@ -86,12 +87,15 @@ public record ActionsSnapshot(
         return next;
     }
 
-    /** Returns the rules for changes of masters. */
+    /** Returns the rules that decide whether a service may be promoted or switched to. */
     public MasterRules masterRules() {
         return new MasterRules(states, actions.values());
     }
 
-    /** Returns the replication state of a service; empty if it has none, or if a node of an earlier version monitors it and leaves it outdated. */
+    /**
+     * Returns the replication state of a service. The result is empty if the service has no replication state, or if
+     * the monitoring node runs an earlier version that does not update the state.
+     */
     public Optional<ReplicationRecord> replication(String key) {
         ServiceRecord record = states.get(key);
         if (record == null || record.replication().isEmpty()) {
@@ -110,7 +114,10 @@ public record ActionsSnapshot(
         return record != null && record.responds();
     }
 
-    /** Returns the key of another service in the group of this master that runs as a primary, as after a manual failover. */
+    /**
+     * Returns the key of another service in the given master's group that is running as a primary, for example after a
+     * manual failover.
+     */
     public Optional<String> otherPrimary(String master) {
         return masterRules().group(master).stream()
                 .filter(key -> !key.equals(master)
@@ -125,7 +132,11 @@ public record ActionsSnapshot(
         return new ServiceHomes(probers, states, nodes);
     }
 
-    /** Only a delayed action waits for the right host. The node that would run the command refuses it, because it is certain to know this rule. */
+    /**
+     * Returns true if the action must be refused because it is assigned to this node, but its command has to run on
+     * another host. An action with a start condition is not refused, and waits for a node on the right host instead.
+     * The assigned node does the refusing, because that node is certain to know this rule.
+     */
     private boolean isMisplaced(Action action, Assignment self) {
         return action.when().isEmpty()
                 && delay(action).isEmpty()
@@ -151,8 +162,16 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns an action beside which a service must not be repaired: its own, unless that only waits for a condition, was refused, or has failed
-     * to start it; a change of roles in its group; or a requested one that is running in its cluster.
+     * Returns an unfinished action that blocks the automatic repair of a service. The blocking actions are:
+     *
+     * <ul>
+     *   <li>any action on the service itself,
+     *   <li>a role change in the service's group, and
+     *   <li>a running, operator-requested action on another service in the same cluster.
+     * </ul>
+     *
+     * <p>An action does not block if it is waiting for an unfulfilled condition, if it is a failed start or restart, or
+     * if it was refused and is not a role change.
      */
     public Optional<Action> openOnGroup(String key) {
         MasterRules rules = masterRules();
@@ -172,7 +191,7 @@ public record ActionsSnapshot(
                 .findFirst();
     }
 
-    /** Returns a requested action that waits for nothing but this repair. */
+    /** Returns an operator-requested action that is blocked only by the given repair action. */
     public Optional<Action> requestBehind(Action repair) {
         return actions.values().stream()
                 .filter(action ->
@@ -182,7 +201,7 @@ public record ActionsSnapshot(
                 .findFirst();
     }
 
-    /** Returns why a waiting action fails without being run. */
+    /** Returns the reason why a waiting action must fail without being run; empty if there is none. */
     private Optional<String> refusal(Action action) {
         if (action.options().expires().filter(end -> !end.isAfter(now)).isPresent()) {
             return Optional.of("it expired before it could start");
@@ -194,13 +213,17 @@ public record ActionsSnapshot(
         if (order.type() == ActionType.DEMOTE
                 && action.when().isEmpty()
                 && delay(action).isEmpty()
-                && assignee(action).isEmpty()) { // the host of the master may be lost, so an operator must decide
+                // Fail instead of waiting: the master's host may be lost, so an operator must decide.
+                && assignee(action).isEmpty()) {
             return Optional.of("no node that is online has " + setting(order));
         }
         return Optional.empty();
     }
 
-    /** Returns the action if this node is the one that decides about it because no node is running it. */
+    /**
+     * Returns the action if this node is responsible for updating it while no node is running it. Rendezvous hashing
+     * picks the responsible node among the online nodes.
+     */
     private Optional<Action> ifDecidedHere(Action action, Assignment self) {
         return nodes.stream()
                 .filter(node -> node.state() == NodeState.ONLINE)
@@ -244,7 +267,10 @@ public record ActionsSnapshot(
                 .or(() -> masterRules().waitsFor(action));
     }
 
-    /** Returns the name of what is in maintenance: the target, its instance, a node on its host, or the node that would run the action. */
+    /**
+     * Returns the name of a resource whose maintenance delays the action. The candidates are the target, the target's
+     * instance, a node on the target's host, and the node that would run the action.
+     */
     private Optional<String> maintenance(Action action) {
         String key = action.order().key();
         Optional<NodeId> runner = assignee(action).map(Prober::node);
@@ -256,7 +282,10 @@ public record ActionsSnapshot(
                         .findFirst());
     }
 
-    /** Returns the name of a target if it is in maintenance, or else that of its instance if that is. */
+    /**
+     * Returns the name of the target if the target is in maintenance. Otherwise, returns the name of the target's
+     * instance if that instance is in maintenance.
+     */
     public Optional<String> maintenanceOf(String key) {
         if (isInMaintenance.test(key)) {
             return Optional.of(Level.nameIn(key));
@@ -287,7 +316,10 @@ public record ActionsSnapshot(
                         : "for action " + before);
     }
 
-    /** Two actions on the same resource never run at once. */
+    /**
+     * Returns a wait reason if another action is running on the same resource, because two actions on one resource must
+     * never run at once.
+     */
     private Optional<String> busy(Action action) {
         return runningOn(action.order().key()).map(other -> "for action " + other.id());
     }
@@ -340,7 +372,8 @@ public record ActionsSnapshot(
         Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
         boolean isAgreed =
-                available.stream().allMatch(prober -> prober.bindings().isPresent()); // all must choose the same
+                // Apply the host rule only if all nodes support it, so that all nodes choose the same assignee.
+                available.stream().allMatch(prober -> prober.bindings().isPresent());
         return available.stream()
                 .filter(prober -> prober.can(action.order().type().word(), key))
                 .max(comparing((Prober prober) -> !isAgreed || homes().mayRun(prober, action.order()))

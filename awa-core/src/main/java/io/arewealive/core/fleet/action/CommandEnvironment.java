@@ -15,7 +15,7 @@ public final class CommandEnvironment {
 
     private CommandEnvironment() {}
 
-    /** Returns the variables of all commands, given the current role of the service. */
+    /** Returns the environment variables that every command receives, given the current role of the service. */
     public static Map<String, String> of(Action action, ServiceDefinition service, String role) {
         Map<String, String> variables = new TreeMap<>();
         variables.put("AWA_ACTION_ID", Long.toString(action.id()));
@@ -26,7 +26,10 @@ public final class CommandEnvironment {
         return variables;
     }
 
-    /** Returns the further variables of promote and demote. The other service is the counterpart of a switch, or else the current primary. */
+    /**
+     * Returns the additional environment variables for the promote and demote commands. The {@code AWA_OTHER_*}
+     * variables describe the other service of a master switch or, outside a switch, the current master.
+     */
     public static Map<String, String> ofRoleChange(Action action, ServiceDefinition service, ActionsSnapshot cluster) {
         MasterRules rules = cluster.masterRules();
         List<String> group = rules.group(service.key());

@@ -13,18 +13,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a group of services, those with the same kind and cluster, from getting a second master. A master that does not respond still
- * counts: it may only be cut off, or return in its role. Has no side effects.
+ * Prevents a group of services from getting a second master. A group consists of the services with the same kind and
+ * cluster. An unresponsive master still counts as a master, because it may only be partitioned, or may come back as a
+ * master. Has no side effects.
  *
- * @param states the states by key, with the current roles
+ * @param states the service states by key, with the current roles
  * @param actions the queued actions, in ascending order
  */
 public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> actions) {
 
-    /** Why the role of a service must not change now. Only the reason is stored with an action. */
+    /**
+     * The reason why the role of a service must not change now, and advice for the operator. A refused action stores
+     * only the reason.
+     */
     public record Objection(String reason, Advice remedy) {}
 
-    /** Returns what to do about a group with several masters. */
+    /** Returns advice for an operator on how to fix a group that has several masters. */
     public static String severalMastersRemedy(Wording wording) {
         return "demote all but one: " + wording.name(Remedies.demote("NAME"))
                 + "; if they are independent, give them different values of awa.services.NAME.cluster";
@@ -43,7 +47,9 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
                 .toList();
     }
 
-    /** Returns why no switch to the service with this key may be queued; empty if it may. */
+    /**
+     * Returns the reason why a master switch to the given service must not be queued; empty if the switch is allowed.
+     */
     public Optional<Objection> switchRefusal(String key) {
         List<String> masters = otherMasters(key);
         if (masters.size() > 1) {
@@ -55,7 +61,7 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
                 .map(open -> objection("another master change is in progress", open));
     }
 
-    /** Returns why the service with this key must not be promoted now; empty if it may. */
+    /** Returns the reason why the given service must not be promoted now; empty if the promotion is allowed. */
     public Optional<Objection> promoteRefusal(String key) {
         return roleChanges(key).stream()
                 .filter(action ->
@@ -73,13 +79,16 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
                         new Objection(reason, Advice.of("to replace it: ", Remedies.switchMaster(Level.nameIn(key)))));
     }
 
-    /** Returns what a promote waits for before it is known whether it may run; empty for other actions. */
+    /**
+     * Returns what a promote action must wait for before these rules can decide whether it may run. The result is empty
+     * if there is nothing to wait for, and for all other action types.
+     */
     Optional<String> waitsFor(Action action) {
         if (action.order().type() != ActionType.PROMOTE) {
             return Optional.empty();
         }
         String key = action.order().key();
-        if (!states.containsKey(key)) { // its group is not known
+        if (!states.containsKey(key)) { // the service's group is unknown until the first probe
             return Optional.of("for the first probe of " + action.order().name());
         }
         List<String> masters = otherMasters(key);
@@ -115,12 +124,15 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
                 .toList();
     }
 
-    /** Returns the name of a second master beside this one. */
+    /** If the given service is a master in a named cluster, returns the name of another master in the same group. */
     public Optional<String> rival(String key) {
         return isMaster(key) && isInCluster(key) ? otherMasters(key).stream().findFirst() : Optional.empty();
     }
 
-    /** Services without a cluster may share their kind by chance. */
+    /**
+     * Returns true if the service has a cluster name. Services without a cluster name may have the same kind by chance,
+     * without being related.
+     */
     boolean isInCluster(String key) {
         ServiceRecord record = states.get(key);
         return record != null && !record.info().cluster().isEmpty();

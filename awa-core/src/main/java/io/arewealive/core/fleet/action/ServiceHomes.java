@@ -14,19 +14,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Determines which nodes are on the host of a target, and may therefore run commands that act on the local host. Has no side effects.
+ * Determines which nodes are on the host of a target, and may therefore run commands that act on the local host. Has no
+ * side effects.
  *
- * @param probers all that are stored, also those of nodes that are away
- * @param states by key
+ * @param probers all stored nodes that can run commands, including offline nodes
+ * @param states the states of the targets, by key
  */
 public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord> states, List<NodeStatus> nodes) {
 
-    /** Returns whether a node may run an action, as far as the host is concerned. */
+    /**
+     * Returns true if the node's location allows it to run the action: either the command works from any host, or the
+     * node is on the target's host.
+     */
     boolean mayRun(Prober prober, ActionOrder order) {
         return !prober.isLocal(order.type().word(), order.key()) || isHome(prober.node(), order);
     }
 
-    /** Returns an action that every node would refuse, because the host of the service matches no node and never has. */
+    /**
+     * Returns an action type that every node would refuse to run on the service, because the service's host does not
+     * match any node and never has.
+     */
     public Optional<ActionType> findRefusedEverywhere(String key) {
         ServiceRecord record = states.get(key);
         if (record == null
@@ -48,8 +55,8 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
     }
 
     /**
-     * Returns whether a node is on the host of the target. If the host is that of no node, and never was, the commands tell: they are set on one
-     * host only.
+     * Returns true if the node is on the target's host. If that host has never matched any node, the command settings
+     * decide: when the command is configured on only one host, that host is assumed to be the target's host.
      */
     public boolean isHome(NodeId id, ActionOrder order) {
         ServiceRecord record = states.get(order.key());
@@ -70,7 +77,8 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
         if (!isLoopback && able.stream().map(NodeStatus::host).distinct().count() > 1) {
             return false;
         }
-        // A loopback address on several hosts stands for the one that is probed while all are online.
+        // If several hosts define the service with a loopback address, choose the host that probes it when all nodes
+        // are online.
         Optional<String> home = able.stream()
                 .max(Comparator.comparing(node -> RendezvousHash.of(order.key(), node.id())))
                 .map(NodeStatus::host);

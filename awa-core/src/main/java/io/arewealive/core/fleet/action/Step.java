@@ -8,7 +8,10 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The next step of an action or a repair, with the rule that turns its result into the step after it. Times are those of the monotonic clock. */
+/**
+ * A step of an action or a repair, together with the function that derives the next step from this step's result. All
+ * times come from the monotonic clock.
+ */
 public sealed interface Step {
     Step DONE = new End(Optional.empty());
 
@@ -19,7 +22,10 @@ public sealed interface Step {
     /** Probes the target. */
     record Observe(Next<Observation> next) implements Step {}
 
-    /** Runs a command of the target. The result is why it has failed, if it has. */
+    /**
+     * A step that runs one of the target's commands. The result is the failure reason, or empty if the command
+     * succeeded.
+     */
     record Run(ActionType command, Next<Optional<String>> next) implements Step {}
 
     record AskSystemd(Supplier<UnitState> units, Next<UnitState> next) implements Step {}
@@ -28,7 +34,7 @@ public sealed interface Step {
 
     record End(Optional<String> failure) implements Step {}
 
-    /** Continues after a result. */
+    /** A function that returns the next step, given the result of the current step. */
     @FunctionalInterface
     interface Next<T> {
         Step after(T result, long nanos);
@@ -38,7 +44,10 @@ public sealed interface Step {
         }
     }
 
-    /** Returns the same steps, except that they fail at their next pause once there is a reason to give up. */
+    /**
+     * Wraps a chain of steps so that the chain fails at its next pause once {@code reason} supplies a reason to give
+     * up.
+     */
     static Step interruptible(Step step, Supplier<Optional<String>> reason) {
         if (step instanceof Observe observe) {
             return new Observe(observe.next().interruptedBy(reason));
@@ -55,7 +64,10 @@ public sealed interface Step {
         return step;
     }
 
-    /** Probes until a result is as wanted or the time is over, and continues with the last result. */
+    /**
+     * Probes repeatedly until a result satisfies {@code isWanted} or the deadline passes, and then continues with the
+     * last result.
+     */
     static Step until(Predicate<Observation> isWanted, long endNanos, Next<Observation> next) {
         return new Observe((found, nanos) -> isWanted.test(found) || nanos - endNanos >= 0
                 ? next.after(found, nanos)

@@ -12,11 +12,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The steps before a primary is demoted in a switch: its successor must be running and replicating. The node that monitors the successor sees
- * the running action, probes again, and stores the result with the revision of that action. So freshness does not depend on clocks.
+ * Verifies that the successor is running and replicating before a master switch demotes the primary.
+ *
+ * <p>The node that monitors the successor sees the running demote action, probes again, and stores the result together
+ * with the action's revision. The revision proves that the result is fresh, without relying on clocks.
  *
  * @param action the running demote action
- * @param revision the revision of its record
+ * @param revision the revision of the action's record
  * @param cluster returns the current records
  * @param actionTimeout the action timeout of the primary
  * @param unchecked receives the reason if the switch continues without a replication check
@@ -28,15 +30,23 @@ public record SuccessorCheck(
         Duration actionTimeout,
         Consumer<String> unchecked) {
 
-    /** The successor may have been restarted a moment ago, and not been probed since. */
+    /**
+     * How long to wait for a new probe result. The successor may have just restarted and not have been probed since.
+     */
     private static final Duration NEXT_PROBE_TIMEOUT = Duration.ofSeconds(15);
 
-    /** A running action mutes the alerts of the primary and cannot be canceled, so a longer sync needs a retry. */
+    /**
+     * The maximum time to wait for the successor to sync. The wait is limited because a running action mutes the
+     * primary's alerts and cannot be canceled. If the sync takes longer, the action must be retried.
+     */
     private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** Returns steps that either continue with the demotion, or fail without having run a command. */
+    /**
+     * Returns the steps that check the successor. They either continue with the demotion, or fail without having run a
+     * command.
+     */
     public Step before(Step demotion, long nanos) {
         return poll(demotion, nanos, nanos);
     }
@@ -60,7 +70,8 @@ public record SuccessorCheck(
         boolean isReplicating = isFresh && found.state() == Replication.REPLICATING;
         String otherPrimary = now.otherPrimary(action.order().key()).orElse(key);
         return new Step.Observe((primary, later) -> {
-            // After a manual failover, both follow a third service. The next probes of the group show which.
+            // After a manual failover, the old primary and the successor may both be replicas of a third service. Wait
+            // for the next probes of the group to identify that service.
             if (isReplica(primary) && (found.state() == Replication.REPLICATING || !otherPrimary.equals(key))) {
                 if (elapsed.compareTo(NEXT_PROBE_TIMEOUT) <= 0) {
                     return again;
@@ -92,7 +103,10 @@ public record SuccessorCheck(
         return Collections.max(List.of(NEXT_PROBE_TIMEOUT, Collections.min(List.of(SYNC_TIMEOUT, actionTimeout))));
     }
 
-    /** No replica can sync from a primary that is dead, or that an earlier attempt has demoted. One failed probe does not prove its death. */
+    /**
+     * Returns true if the primary is dead or was demoted by an earlier attempt, so that no replica can sync from it.
+     * One failed probe does not prove that the primary is dead, so the stored state must agree.
+     */
     private boolean isNoRunningPrimary(Observation primary, ActionsSnapshot now) {
         if (primary.serves()) {
             return isReplica(primary);

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Records which check runs this node has begun, and when it ran the action of each check. An action is recorded on disk before it runs, so
- * that one that restarts the host is not repeated immediately. Thread-safe.
+ * Records which check runs this node has started, and when it last ran the repair action of each check. An action is
+ * recorded on disk before it runs, so that an action that reboots the host is not repeated immediately. Thread-safe.
  */
 final class ActionLedger {
 
@@ -41,12 +41,19 @@ final class ActionLedger {
     private boolean hasIncompleteLine;
     private boolean damaged;
 
-    /** @param file the file that contains the records; if empty, they are lost when the process ends */
+    /**
+     * Creates a ledger.
+     *
+     * @param file the file that contains the records; if empty, the records are lost when the process exits
+     */
     ActionLedger(Optional<Path> file) {
         this.file = file;
     }
 
-    /** Reads the file. Its last line may be incomplete. */
+    /**
+     * Loads the records from the file. An incomplete last line is tolerated; an invalid line elsewhere marks the ledger
+     * as damaged.
+     */
     synchronized ActionLedger read() throws IOException {
         if (file.filter(Files::exists).isPresent()) {
             String text = Files.readString(file.get(), StandardCharsets.ISO_8859_1);
@@ -77,14 +84,16 @@ final class ActionLedger {
     }
 
     /**
-     * Records on disk that the action of a check runs now, unless its cooldown has not passed.
+     * Records on disk that the repair action of a check is about to run, unless the action is still in its cooldown.
      *
-     * <p>If the clock was set back since the last run, that run counts as having happened now, so that the action is delayed by one cooldown at
-     * most.
+     * <p>If the clock was set back since the last run, that run counts as having happened now, so that the action is
+     * delayed by one cooldown at most.
      *
-     * @param clock is read while no other thread records an action: a time that was read before would be older than one recorded meanwhile
-     * @return when the action ran last, if it must not run again yet
-     * @throws IOException if it cannot be recorded; the action must not run then, and the next attempt is not affected
+     * @param clock supplies the current time. It is read under the lock, because a time read earlier could be older
+     *     than a time that another thread has recorded in the meantime
+     * @return the time of the last run if the action is still in its cooldown; empty if the action may run
+     * @throws IOException if the run cannot be recorded; the action must not run then, and the next attempt is not
+     *     affected
      */
     synchronized Optional<Instant> recordAction(String check, Supplier<Instant> clock, Duration cooldown)
             throws IOException {
@@ -119,11 +128,11 @@ final class ActionLedger {
     }
 
     /**
-     * Records that a run begins.
+     * Records that a check run is starting.
      *
-     * @param durable whether the record must be on disk before this returns
-     * @return false if the run had begun before
-     * @throws IOException if it cannot be recorded; the run must not begin then
+     * @param durable whether the record must be on disk before this method returns
+     * @return false if the run was already started earlier
+     * @throws IOException if the run cannot be recorded; it must not start then
      */
     synchronized boolean recordRun(String id, Instant end, Instant now, boolean durable) throws IOException {
         if (runExpiryMillis.containsKey(id)) {
@@ -154,7 +163,7 @@ final class ActionLedger {
     /** Appends a line. Writes a new file if the current one has grown too long or may end with an incomplete line. */
     private void write(Path to, String line, boolean durable) throws IOException {
         boolean isNew = hasIncompleteLine || lines >= 2 * MAX_ENTRIES;
-        hasIncompleteLine = true; // until all of it is written
+        hasIncompleteLine = true; // stays set if the write fails partway
         Path place = isNew ? to.resolveSibling(to.getFileName() + ".new") : to;
         String text = isNew ? lines("", runExpiryMillis) + lines(ACTION, lastActionMillis) : line;
         try (FileChannel out = FileChannel.open(

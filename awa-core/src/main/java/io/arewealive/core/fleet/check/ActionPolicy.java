@@ -16,10 +16,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Decides whether this node runs the command or the action of a check. Only its own configuration counts.
+ * Decides whether this node may run the command or the repair action of a check. The decision depends only on this
+ * node's own configuration.
  *
  * @param cluster the name of the cluster
- * @param settings of this node
+ * @param settings this node's settings for running programs
  * @param keys the public keys of operators whose signatures are valid, read from their files on each call
  */
 record ActionPolicy(String cluster, ExecSettings settings, Supplier<List<PublicKey>> keys) {

@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Runs the actions of checks that this node permits, at most once in their cooldown, and reports each run. Thread-safe. */
+/**
+ * Runs the repair actions of checks, and reports each run. An action runs only if this node's policy permits it, and at
+ * most once per cooldown period. Thread-safe.
+ */
 final class CheckActions {
 
     private static final AsyncLogger LOG = AsyncLogger.of(CheckActions.class);
@@ -34,7 +37,10 @@ final class CheckActions {
     private static final int MAX_ENTRIES = 1_000;
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** An event needs a write. No check has this name. */
+    /**
+     * A no-op write, used because an event can only be published together with a write. It requires the absence of a
+     * check name that cannot exist.
+     */
     private static final KvWrite NO_CHANGE = new KvWrite.RequireRevision(ServiceRecords.CHECKS.key("-/-"), 0);
 
     private final Supplier<String> node;
@@ -53,8 +59,8 @@ final class CheckActions {
     /**
      * An attempt to run an action.
      *
-     * @param text its outcome, for people
-     * @param run empty if it has not run
+     * @param text a human-readable description of the outcome
+     * @param run the execution of the program; empty if the action did not run
      */
     record Attempt(String text, Optional<Execution> run) {
         static Attempt notRun(String why) {
@@ -83,7 +89,10 @@ final class CheckActions {
         return refused.get();
     }
 
-    /** Applies the policy for actions to a check that runs a program itself. */
+    /**
+     * Decides whether a check that runs a program as its probe may do so. The same policy applies as for repair
+     * actions.
+     */
     ActionPolicy.PolicyDecision decideOnCommand(CheckDefinition check, CheckBatch batch) {
         return policy.decide(check.find("command").orElse(""), batch, environment(check), check.timeout());
     }
@@ -92,7 +101,7 @@ final class CheckActions {
         return Map.of("AWA_NODE", node.get(), "AWA_CHECK", check.name());
     }
 
-    /** Blocks until the action has ended. */
+    /** Runs the check's repair action if the policy and the cooldown allow it. Blocks until the action has finished. */
     Attempt run(CheckDefinition check, CheckBatch batch, Observation failure) throws InterruptedException {
         String action = check.action().orElseThrow();
         ActionPolicy.PolicyDecision decision =
@@ -102,7 +111,7 @@ final class CheckActions {
             return Attempt.notRun(decision.refusal());
         }
         reportedRefusals.remove(check.name());
-        // A corrected action does not wait for the cooldown of the wrong one.
+        // Include the action text in the key, so that a corrected action does not inherit the old action's cooldown.
         String key = check.name() + "/" + Integer.toHexString(action.hashCode());
         Optional<Instant> last;
         try {

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request to run checks, as it is sent to nodes.
+ * A request to run checks, in the form in which it is sent to nodes.
  *
  * @param id identifies the run, so that no node executes it twice; may be empty for a scheduled check
  * @param origin the name of the node that collects the results
  * @param author who requested the run
  * @param expires the run must not begin at or after this time
- * @param repairs whether actions may run
+ * @param repairs whether repair actions may run
  * @param checks the definitions of all checks
- * @param signature of {@link io.arewealive.check.CheckSeal#text}
+ * @param signature the operator's signature of {@link io.arewealive.check.CheckSeal#text}
  * @param nodes the names of the nodes that run the checks; empty for all
  * @param forwardNodes the names of the nodes to which the receiver forwards the request
  */
@@ -35,7 +35,10 @@ record CheckBatch(
         List<String> nodes,
         List<String> forwardNodes) {
 
-    /** Requests for nodes that could not be reached, by the id of the run. Other nodes receive requests in the same format. */
+    /**
+     * The record type for requests that are stored for unreachable nodes, keyed by run id. Requests that are sent
+     * directly use the same format.
+     */
     static final RecordType<CheckBatch> RECORDS = RecordType.in(
             "batch/",
             (batch, fields) -> fields.put("id", batch.id())
@@ -67,12 +70,12 @@ record CheckBatch(
         forwardNodes = List.copyOf(forwardNodes);
     }
 
-    /** Returns a copy that the receiver forwards to these nodes. */
+    /** Returns a copy of this request that tells the receiver to forward it to the given nodes. */
     CheckBatch forwardedTo(List<String> others) {
         return new CheckBatch(id, origin, author, expires, repairs, checks, signature, nodes, others);
     }
 
-    /** Returns whether it belongs to a scheduled check and is therefore repeated. */
+    /** Returns true if this request belongs to a scheduled check, and therefore runs repeatedly. */
     boolean isScheduled() {
         return id.isEmpty() || id.startsWith(ScheduledCheck.SEAL_ID_PREFIX);
     }
@@ -81,7 +84,7 @@ record CheckBatch(
         return nodes.isEmpty() || nodes.contains(node);
     }
 
-    /** Returns the message to other nodes. */
+    /** Serializes this request as a message for other nodes. */
     byte[] write() {
         return RECORDS.write(this).text().getBytes(UTF_8);
     }

@@ -34,8 +34,8 @@ import java.util.TreeMap;
 /**
  * The definition of a check.
  *
- * @param name its name
- * @param fields its fields
+ * @param name the check name
+ * @param fields the check's JSON fields, such as {@code type} and {@code action}
  */
 public record CheckDefinition(String name, Map<String, String> fields) implements PartSettings {
 
@@ -52,7 +52,6 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
     static final Duration MAX_COOLDOWN = Duration.ofDays(7);
 
-    /** Copies the map. */
     public CheckDefinition {
         fields = Map.copyOf(fields);
     }
@@ -71,37 +70,40 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         return require(TYPE);
     }
 
-    /** Returns what repairs it: a shell command line, or the id of a command, depending on what the node allows. */
+    /**
+     * Returns the repair action of this check. It is a shell command line or the id of a named command, depending on
+     * what the node allows.
+     */
     Optional<String> action() {
         return find(ACTION).filter(action -> !action.isBlank());
     }
 
-    /** Returns the minimum time between two runs of its action on a node. */
+    /** Returns the minimum time between two runs of the repair action on one node. */
     Duration cooldown() {
         return find(COOLDOWN, Units::duration).orElse(DEFAULT_COOLDOWN);
     }
 
-    /** Returns the time limit of a probe; that of the action is six times as long. */
+    /** Returns the probe timeout. The timeout of the repair action is six times as long. */
     Duration timeout() {
         return find(TIMEOUT, Units::duration).orElse(DEFAULT_TIMEOUT);
     }
 
-    /** Returns the check that must succeed for the result of this one to be meaningful. */
+    /** Returns the name of the check that must pass for this check's result to be meaningful. */
     public Optional<String> depends() {
         return find(DEPENDS);
     }
 
-    /** Returns the nodes that run it. */
+    /** Returns the nodes that run this check. */
     NodeNames nodes() {
         return find(ONLY_ON, NodeNames::parse).orElse(NodeNames.ALL);
     }
 
-    /** Returns the name of the service that its action repairs. */
+    /** Returns the name of the service that this check's action repairs. */
     Optional<String> repairs() {
         return find(REPAIRS);
     }
 
-    /** Returns what is valid in it, but hardly meant. */
+    /** Returns warnings about field values that are valid but probably unintended. */
     public List<String> warnings() {
         return ProbeAdvice.of(find(TYPE).orElse(""), this).entrySet().stream()
                 .map(each -> "check " + name + ": " + each.getKey() + ": " + each.getValue())
@@ -128,7 +130,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         return List.copyOf(definitions.values());
     }
 
-    /** Reads the definitions that a node runs. */
+    /** Parses the definitions, and returns only the checks that the given node runs. */
     static List<CheckDefinition> readFor(String node, String text) {
         return read(text).stream().filter(check -> check.nodes().contains(node)).toList();
     }
@@ -136,7 +138,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
     /**
      * Parses a text that consists of a single JSON object without duplicate names.
      *
-     * @throws IllegalArgumentException if it does not
+     * @throws IllegalArgumentException if the text is anything else
      */
     public static JsonObject object(String text) {
         try (var parser = JsonProvider.provider().createParser(new StringReader(text));
@@ -148,7 +150,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
                 throw new JsonException("the text does not begin with an opening brace");
             }
             Deque<Set<String>> names = new ArrayDeque<>(List.of(new HashSet<>()));
-            while (parser.hasNext()) { // to the end of the text, which the reader ignores
+            while (parser.hasNext()) { // parse to the end, because the JsonReader ignores trailing text
                 switch (parser.next()) {
                     case START_OBJECT -> names.push(new HashSet<>());
                     case END_OBJECT -> names.pop();
@@ -162,7 +164,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
             }
             return reader.readObject();
         } catch (RuntimeException
-                | StackOverflowError e) { // the parser has no exception of its own for excessive nesting
+                | StackOverflowError e) { // excessive nesting has no dedicated parser exception
             throw new IllegalArgumentException(
                     "the checks are not a JSON object: "
                             + FailureText.firstLine(e)
@@ -171,7 +173,9 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         }
     }
 
-    /** Returns a JSON object that contains only this check, as it is stored for a schedule and signed. */
+    /**
+     * Returns a JSON object that contains only the given check. Scheduled checks are stored and signed in this form.
+     */
     public static String toJson(String name, JsonValue check) {
         return JsonProvider.provider()
                 .createObjectBuilder()
@@ -203,9 +207,9 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
     }
 
     /**
-     * Creates the probe of this check with these providers.
+     * Validates this check and creates its probe, using the provider for the check's type.
      *
-     * @throws IllegalArgumentException if the check is invalid; the message names it and the field
+     * @throws IllegalArgumentException if the check is invalid; the message names the check and the field
      */
     Probe probe(Map<String, ProbeProvider> kinds) {
         try {
@@ -236,7 +240,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
         }
     }
 
-    /** Records which fields a provider reads. A check of that type must not have any others. */
+    /** Records which fields a probe provider reads, so that any other field of the check can be rejected as unknown. */
     private record RecordingSettings(CheckDefinition check, Set<String> fields) implements PartSettings {
         @Override
         public String name() {

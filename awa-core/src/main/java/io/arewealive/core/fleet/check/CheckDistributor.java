@@ -15,9 +15,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Sends checks to nodes until they confirm them: directly to some nodes, which forward them to the rest. Requests that may have been lost
- * are repeated; this is safe, because no node executes a run twice. If a node that should forward a request cannot be reached, the rest is
- * sent without it.
+ * Sends check requests to nodes, and retries until each node confirms. Some nodes are contacted directly and forward
+ * the request to the rest. Retries are safe, because no node executes a run twice. If a forwarding node cannot be
+ * reached, the request is sent to the rest without that node.
  *
  * @param requests sends requests to other nodes
  * @param maxDirect the maximum number of nodes that are contacted directly
@@ -44,7 +44,7 @@ record CheckDistributor(Requests requests, int maxDirect, ScheduledExecutorServi
         }
     }
 
-    /** Sends a request again to a node that has confirmed it, to get the results. */
+    /** Fetches the results from a node that has already confirmed the run, by sending the request once more. */
     void askOnce(CheckBatch batch, String node, Consumer<Answer> onResponse) {
         byte[] bytes = batch.forwardedTo(List.of()).write();
         requests.send(TOPIC, List.of(node), bytes, INITIAL_RETRY_DELAY, answer -> {
@@ -54,7 +54,10 @@ record CheckDistributor(Requests requests, int maxDirect, ScheduledExecutorServi
         });
     }
 
-    /** Returns whether the node has not begun the run: it was not reached, is stopping, or is overloaded. */
+    /**
+     * Returns true if the request must be repeated because the node has not started the run: the node was not reached,
+     * is stopping, or is overloaded.
+     */
     private static boolean isLost(Answer answer) {
         return answer instanceof Answer.Missing
                 || (answer instanceof Answer.Refused refused
@@ -65,7 +68,10 @@ record CheckDistributor(Requests requests, int maxDirect, ScheduledExecutorServi
                                 .isPresent());
     }
 
-    /** Sends a request to one node, and through it to others, until it responds. A late response to an earlier attempt counts, too. */
+    /**
+     * Sends a request to one node, which forwards it to others, and retries until that node responds. A late response
+     * to an earlier attempt also counts.
+     */
     private final class Distribution {
 
         private final CheckBatch batch;
@@ -104,7 +110,7 @@ record CheckDistributor(Requests requests, int maxDirect, ScheduledExecutorServi
             try {
                 Future<?> unused = clock.schedule(this::next, pause.toMillis(), TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                // the node is closing
+                // This node is closing, so no retry is needed.
             }
         }
     }

@@ -24,7 +24,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Runs the checks that other nodes request, each run once, and sends the results to the node that requested them. Thread-safe. */
+/**
+ * Runs the checks that other nodes request, and sends the results to the requesting node. Each run is executed at most
+ * once. Thread-safe.
+ */
 final class CheckReceiver {
 
     static final String RESULTS = "awa.check.results";
@@ -33,7 +36,10 @@ final class CheckReceiver {
 
     private static final AsyncLogger LOG = AsyncLogger.of(CheckReceiver.class);
     private static final int MAX_RUNS = 1_000;
-    /** Results that are available within this time are part of the response. */
+    /**
+     * How long to wait for results before responding to a request. Results that take longer are sent in a separate
+     * message.
+     */
     private static final Duration DIRECT_RESULT_TIMEOUT = Duration.ofMillis(50);
 
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
@@ -95,7 +101,7 @@ final class CheckReceiver {
         if (run == null) {
             return CheckResults.notBegun(batch.id(), node.get()).write();
         }
-        if (!from.equals(batch.origin())) { // the origin gets the results directly from this node
+        if (!from.equals(batch.origin())) { // a forwarded request: send the results straight to the origin
             sendWhenDone(batch, run);
             return new CheckResults(batch.id(), node.get(), Optional.empty()).write();
         }
@@ -111,7 +117,10 @@ final class CheckReceiver {
         }
     }
 
-    /** Forwards results that another node has included in its response. Nodes do that only if this node is also the origin of the run. */
+    /**
+     * Passes results on to the origin of the run if another node has included them in its response. Nodes include
+     * results only when this forwarding node is itself the origin.
+     */
     private void forwardResults(CheckBatch batch, Answer answer) {
         if (answer instanceof Answer.Given given
                 && CheckResults.read(given.bytes()).flatMap(CheckResults::found).isPresent()) {
@@ -119,14 +128,14 @@ final class CheckReceiver {
         }
     }
 
-    /** Returns whether it has received a run since it started. */
+    /** Returns true if this node has received the run with the given id since startup. */
     boolean hasReceived(String id) {
         synchronized (runs) {
             return runs.containsKey(id);
         }
     }
 
-    /** Runs checks from the store, which are meant for nodes that could not be reached. */
+    /** Runs a request that the origin has put in the store for nodes that it could not reach. */
     void runStored(CheckBatch batch) {
         synchronized (runs) {
             if (!batch.isFor(node.get()) || runs.containsKey(batch.id())) {
@@ -177,11 +186,11 @@ final class CheckReceiver {
         try {
             Future<?> unused = clock.schedule(then, pause.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            // the node is closing
+            // This node is closing, so the task is dropped.
         }
     }
 
-    /** Sends the results until the origin has received them or the run has expired. */
+    /** Sends the results to the origin of the run, and retries until they arrive or the run expires. */
     private void send(CheckBatch batch, byte[] results) {
         requests.send(RESULTS, List.of(batch.origin()), results, SEND_TIMEOUT, answer -> {
             if (answer instanceof Answer.Missing && wall.get().isBefore(batch.expires())) {
@@ -190,7 +199,10 @@ final class CheckReceiver {
         });
     }
 
-    /** Starts a run, or returns the one with the same id. Empty if it cannot start now, because the node is stopping or overloaded. */
+    /**
+     * Starts a run, or returns the existing run with the same id. The result is empty if the run cannot start now,
+     * because the node is stopping or overloaded.
+     */
     private Optional<CompletableFuture<List<CheckResult>>> run(CheckBatch batch) {
         CompletableFuture<List<CheckResult>> mine;
         synchronized (runs) {
@@ -225,7 +237,7 @@ final class CheckReceiver {
             result.complete(sameResult(batch, CheckState.FAILED, "refused: the run expired at " + batch.expires()));
             return;
         }
-        if (!batch.isFor(node.get())) { // its signature is valid for the nodes that it names
+        if (!batch.isFor(node.get())) { // refuse, because a signature covers only the nodes named in the request
             refused.incrementAndGet();
             result.complete(sameResult(batch, CheckState.FAILED, "refused: the run is for other nodes"));
             return;
@@ -251,7 +263,7 @@ final class CheckReceiver {
         }
     }
 
-    /** Runs the checks in parallel as far as threads are available, the first one on the calling thread. */
+    /** Runs the checks in parallel, as far as threads are available. The first check runs on the calling thread. */
     private void runChecks(
             List<CheckDefinition> definitions, CheckBatch batch, CompletableFuture<List<CheckResult>> result) {
         List<CompletableFuture<CheckResult>> all = definitions.stream()
@@ -281,7 +293,7 @@ final class CheckReceiver {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             result.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, "the node is stopping"));
-        } catch (Throwable e) { // thrown by a probe; the origin must get a result
+        } catch (Throwable e) { // a probe may throw anything, and the origin must still get a result
             result.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, e.toString()));
         }
     }

@@ -20,11 +20,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Runs checks on nodes, and collects their results until the time limit of the caller. Thread-safe. */
+/** Runs checks on nodes, and collects their results until the caller's timeout expires. Thread-safe. */
 final class CheckRequest {
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
-    /** A node that has not responded by then may be cut off, and finds the request in the store when it is back. */
+    /**
+     * How long to wait for a node's confirmation before also writing the request to the store. The node may be
+     * partitioned, and finds the request there when it reconnects.
+     */
     private static final Duration CUT_OFF_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
@@ -38,7 +41,11 @@ final class CheckRequest {
     private final ControllerContext context;
     private final String later;
 
-    /** @param nodes the names of the nodes that run the checks */
+    /**
+     * Creates a request, which {@link #begin} sends.
+     *
+     * @param nodes the names of the nodes that run the checks
+     */
     CheckRequest(
             CheckBatch batch,
             CheckTerms terms,
@@ -73,7 +80,6 @@ final class CheckRequest {
                 List.of());
     }
 
-    /** Returns the state of the run. */
     CheckRunState run() {
         return run;
     }
@@ -106,7 +112,10 @@ final class CheckRequest {
         later(terms.timeout(), () -> run.waiting().forEach(node -> missed(node, "it did not respond in time")));
     }
 
-    /** Asks nodes that have begun for their results, because a node that was restarted meanwhile does not report by itself. */
+    /**
+     * Periodically asks the nodes that have started the run for their results, because a node that has restarted in the
+     * meantime does not send results by itself.
+     */
     private void pollResults() {
         later(POLL_INTERVAL, () -> {
             List<String> waiting = run.waiting();
@@ -152,7 +161,7 @@ final class CheckRequest {
                 .toList();
     }
 
-    /** Stores the request for nodes that could not be reached. It is deleted when its lease expires. */
+    /** Stores the request for nodes that could not be reached. The record is deleted when its lease expires. */
     private void store() {
         if (terms.lifetime().isZero()) {
             return;

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The response of a node to a request for checks: its results, or only the confirmation that it has begun.
+ * A node's response to a check request: either the results, or only a confirmation that the node has started the run.
  *
- * @param id of the run
- * @param node its name
- * @param begun false if the node is stopping or overloaded; the request must be repeated then
- * @param found the results; empty if it has only begun
+ * @param id the run id
+ * @param node the name of the responding node
+ * @param begun false if the node is stopping or overloaded, in which case the request must be repeated
+ * @param found the results; empty if they are not available yet
  */
 record CheckResults(String id, String node, boolean begun, Optional<List<CheckResult>> found) {
 

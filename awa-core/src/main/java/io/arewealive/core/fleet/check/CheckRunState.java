@@ -25,7 +25,7 @@ final class CheckRunState {
         this.waiting = new LinkedHashSet<>(nodes);
     }
 
-    /** Records that a node has begun, and will report its results later. */
+    /** Records that a node has started the run and will report its results later. */
     synchronized void begun(String node) {
         begun.add(node);
     }
@@ -35,8 +35,8 @@ final class CheckRunState {
     }
 
     /**
-     * Adds the complete results of a node. They replace its partial results and the assumption that it could not be reached. Further
-     * results of the same node are ignored.
+     * Adds the complete results of a node. They replace the node's partial results and any "not reached" placeholders.
+     * Later results from the same node are ignored.
      */
     synchronized void addResults(String node, List<CheckResult> said) {
         boolean wasAssumed = results.removeIf(result -> result.node().equals(node)
@@ -58,7 +58,9 @@ final class CheckRunState {
         }
     }
 
-    /** Stops waiting for a node. The given results stand for those that it has not reported. */
+    /**
+     * Stops waiting for a node, and uses the given placeholder results for the checks that the node has not reported.
+     */
     synchronized void stopWaiting(String node, List<CheckResult> instead) {
         Set<String> known = results.stream()
                 .filter(result -> result.node().equals(node))

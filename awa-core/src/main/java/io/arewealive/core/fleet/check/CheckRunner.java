@@ -27,9 +27,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Probes checks on this node. For a single run, it also repairs them; the controller of a scheduled check does that itself. Thread-safe.
+ * Runs the probes of checks on this node. In a one-off run, this class also runs the repair actions; for a scheduled
+ * check, the check's controller does that. Thread-safe.
  *
- * @param onPass receives the name of a check that has passed in a single run
+ * @param onPass receives the name of a check that has passed in a one-off run
  */
 record CheckRunner(
         Supplier<String> node,
@@ -57,7 +58,11 @@ record CheckRunner(
         return TimedProbe.run(background, probe, context.wall().get(), check.timeout());
     }
 
-    /** Throws an {@link IllegalArgumentException} if this node does not support or permit the check. */
+    /**
+     * Creates the probe for a check.
+     *
+     * @throws IllegalArgumentException if this node does not support or permit the check
+     */
     private Probe probe(CheckDefinition check, CheckBatch batch) {
         Map<String, ProbeProvider> providers = kinds.all();
         ProbeProvider provider = providers.get(check.type());
@@ -75,7 +80,7 @@ record CheckRunner(
         return probeContext.initialize(probe);
     }
 
-    /** Runs a check once, with its repair. */
+    /** Runs a check once and, if it fails and repairs are allowed, runs its repair action. */
     CheckResult run(CheckDefinition check, CheckBatch batch) throws InterruptedException {
         Probe probe;
         try {
@@ -113,7 +118,8 @@ record CheckRunner(
         if (attempt.run().isPresent()) {
             boolean hasSucceeded = attempt.run().get().isDone();
             if (passes(probe, check, hasSucceeded ? RepairRules.SETTLE_TIME : Duration.ZERO)) {
-                state = hasSucceeded ? CheckState.REPAIRED : CheckState.OK; // otherwise something else has repaired it
+                // OK if the action failed, because then something else has fixed the problem
+                state = hasSucceeded ? CheckState.REPAIRED : CheckState.OK;
             }
         }
         String out = attempt.run().map(each -> each.out() + each.err()).orElse("");

@@ -64,7 +64,7 @@ public final class CheckService implements AutoCloseable {
      * The settings for checks in this node's own configuration.
      *
      * @param cluster the name of the cluster
-     * @param exec what other nodes may run on this one
+     * @param exec which programs other nodes may run on this node
      * @param keys the public keys of operators whose signatures are valid, read from their files on each call
      * @param group the maximum number of nodes that are contacted directly
      * @param ledger the file that records started runs; if empty, the records are only in memory
@@ -127,17 +127,17 @@ public final class CheckService implements AutoCloseable {
         return receiver.refused() + runner.actions().refused();
     }
 
-    /** Sets what receives the key of a check that has passed in a single run on this node. */
+    /** Sets the listener that receives the key of each check that passes in a one-off run on this node. */
     public void onPass(Consumer<String> listener) {
         onPass = listener;
     }
 
-    /** Returns the name in the node table, which an operator may have changed since the start. */
+    /** Returns this node's current name from the node table. An operator may have renamed the node since startup. */
     String nodeName() {
         return context.snapshot().get().status().viewer();
     }
 
-    /** Returns the runner of checks on this node, for scheduled checks. */
+    /** Returns this node's check runner, for use by scheduled checks. */
     CheckRunner runner() {
         return runner;
     }
@@ -153,7 +153,10 @@ public final class CheckService implements AutoCloseable {
         definitions.forEach(this::requireSupport);
     }
 
-    /** A node of an earlier version would report a check with these fields as unsupported. */
+    /**
+     * Validates the {@code only-on} and {@code repairs} fields against the cluster. Rejects these fields while any node
+     * runs an earlier version, because that node would report the check as unsupported.
+     */
     private void requireSupport(CheckDefinition check) {
         if (check.repairs().isEmpty() && check.nodes().equals(NodeNames.ALL)) {
             return;
@@ -211,10 +214,10 @@ public final class CheckService implements AutoCloseable {
         return terms.nodes().isEmpty() ? all : terms.nodes();
     }
 
-    /** Starts checks from the store that this node has not received. Returns immediately. Thread-safe. */
+    /** Starts the check runs in the store that this node has not received yet. Returns immediately. Thread-safe. */
     public void snapshotChanged() {
         if (!context.snapshot().get().joined()) {
-            return; // a node that is catching up may not know of its maintenance yet
+            return; // wait: a node that is catching up may not know yet that it is in maintenance
         }
         context.records().snapshot().all(CheckBatch.RECORDS).forEach((id, batch) -> {
             if (!receiver.hasReceived(id)) {

@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A group of nodes that receive a request through one of them.
+ * A group of nodes that receive a request through one member of the group.
  *
- * @param head receives the request directly
- * @param rest receive it from the head
+ * @param head the node that receives the request directly
+ * @param rest the nodes to which the head forwards the request
  */
 record GossipShare(String head, List<String> rest) {
 
-    /** Copies the list. */
     public GossipShare {
         rest = List.copyOf(rest);
     }
 
     /**
-     * Divides nodes into at most {@code most} shares of equal size. Each node then contacts no more than that many others, and the number
-     * of steps until a request reaches all nodes grows with the logarithm of their number.
+     * Divides nodes into at most {@code maxShares} groups of about equal size. No node then contacts more than {@code
+     * maxShares} others, and the number of hops needed to reach all nodes grows logarithmically with the number of
+     * nodes.
      */
     public static List<GossipShare> of(List<String> nodes, int maxShares) {
         List<GossipShare> shares = new ArrayList<>();

@@ -30,12 +30,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Provides the scheduled checks of the cluster as definitions that only this node monitors. */
+/** Turns the cluster's scheduled checks into service definitions, which this node monitors for itself. */
 public final class ScheduledChecks implements DefinitionSource {
 
     private static final int RETRIES = 2;
 
-    /** The time for creating a probe, beyond that for running it. */
+    /** The extra time that a check gets for creating its probe, on top of the timeout for running the probe. */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
     private final Threads threads;
@@ -68,7 +68,8 @@ public final class ScheduledChecks implements DefinitionSource {
                         try {
                             now.add(definition(name, scheduled).withFingerprint(Long.toString(stored.revision())));
                         } catch (RuntimeException
-                                | StackOverflowError e) { // written by another version, or by a client
+                                // skip an invalid definition, which another version or a client may have written
+                                | StackOverflowError e) {
                             threads.failed("the definition of check " + name, "is skipped", e);
                         }
                     }));
@@ -79,12 +80,14 @@ public final class ScheduledChecks implements DefinitionSource {
     }
 
     /**
-     * Returns the checks to schedule, by name. Dependencies must exist, because they could otherwise never suppress an alert, and must not
-     * form a cycle, because the checks would then wait for each other and never report anything.
+     * Builds the records for newly scheduled checks, by name, and validates their dependencies.
+     *
+     * <p>A dependency must exist, because a missing check could never suppress an alert. Dependencies must not form a
+     * cycle, because the checks would wait for each other and never report anything.
      *
      * @param records contains the checks that are already scheduled
-     * @param checks a JSON object that contains the new ones
-     * @param seals the signatures of those that are signed, by name
+     * @param checks a JSON object that contains the new checks
+     * @param seals the signatures of the signed checks, by name
      * @throws IllegalArgumentException if a dependency is missing or forms a cycle; the message names the checks
      */
     public static SortedMap<String, ScheduledCheck> of(
@@ -125,7 +128,7 @@ public final class ScheduledChecks implements DefinitionSource {
         return dependencies;
     }
 
-    /** Returns a check that depends on this one. */
+    /** Returns the name of a scheduled check that depends on the given check, if there is one. */
     public static Optional<String> dependentOn(RecordSnapshot records, String name) {
         return dependencies(records).entrySet().stream()
                 .filter(each -> each.getValue().equals(name))
@@ -161,7 +164,7 @@ public final class ScheduledChecks implements DefinitionSource {
 
     private ServiceDefinition definition(String name, ScheduledCheck scheduled) {
         CheckDefinition check = alone(scheduled.check());
-        if (!check.name().equals(name)) { // it would replace the check of that name
+        if (!check.name().equals(name)) { // reject it, because it would replace the other check
             throw new IllegalArgumentException("it contains the check " + check.name());
         }
         ServiceInfo about = scheduled.info(host);
@@ -202,7 +205,10 @@ public final class ScheduledChecks implements DefinitionSource {
                 List.of());
     }
 
-    /** A check has one state for all failures. The warning of a Nagios plugin is none, so its acknowledgement mutes no later failure. */
+    /**
+     * Maps a probe result to the states of a check. All failures become one state. An unknown result and a Nagios
+     * plugin warning keep their own states, so that acknowledging a warning does not mute a later failure.
+     */
     private static Observation asCheck(Observation found) {
         if (found.isHealthy()) {
             return Observation.HEALTHY;

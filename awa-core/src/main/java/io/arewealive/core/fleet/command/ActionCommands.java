@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Translates the commands that list, add, remove and retry actions.
+ * Translates the JSON commands that list, add, remove and retry actions into operations.
  *
- * @param operations executes them
- * @param clock returns the time of the cluster
+ * @param operations executes the operations
+ * @param clock returns the cluster time
  */
 record ActionCommands(ActionOperations operations, Supplier<Instant> clock) {
 
@@ -95,7 +95,7 @@ record ActionCommands(ActionOperations operations, Supplier<Instant> clock) {
         return CommandRequest.options(request.command(), clock.get());
     }
 
-    /** Describes actions that were added. */
+    /** Builds the response that describes newly queued actions. */
     JsonObjectBuilder added(List<Action> added, JsonObjectBuilder answer) {
         ActionsSnapshot actions = operations.queued();
         show(added, actions, answer);
@@ -112,7 +112,10 @@ record ActionCommands(ActionOperations operations, Supplier<Instant> clock) {
                 : HeartbeatJson.done(what);
     }
 
-    /** Adds what ScrambleDB calls delayed actions. Each entry contains an action and the condition for its start. */
+    /**
+     * Adds the actions listed in the request, which ScrambleDB calls delayed actions. Each entry contains an action and
+     * its start condition.
+     */
     JsonObjectBuilder addAll(CommandRequest request, JsonObjectBuilder answer) {
         if (!(request.whole().get("actions") instanceof jakarta.json.JsonArray entries) || entries.isEmpty()) {
             throw CommandException.notUnderstood("\"actions\" must be a list of at least one action");

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Translates the commands about scheduled checks.
+ * Translates the JSON commands for scheduled checks into operations.
  *
- * @param operations executes them
+ * @param operations executes the operations
  */
 record CheckCommands(CheckOperations operations) {
 

@@ -54,9 +54,9 @@ public final class CommandDispatcher {
      * @param records the replicated records
      * @param requests sends requests to other nodes
      * @param checks validates checks
-     * @param clock returns the time of the cluster
+     * @param clock returns the cluster time
      * @param keys renews the keys of the cluster
-     * @param testReceiver sends a test message to the receiver with a name, and returns a report for people
+     * @param testReceiver sends a test message to the named alert receiver, and returns a human-readable report
      */
     public record CommandContext(
             Supplier<ClusterStatus> status,
@@ -73,14 +73,14 @@ public final class CommandDispatcher {
     public interface KeyOperations {
 
         /**
-         * Renews the keys of all nodes, and returns a report for people.
+         * Renews the keys of all nodes, and returns a human-readable report.
          *
-         * @throws RejectedException if that is not possible now
+         * @throws RejectedException if the keys cannot be renewed now
          */
         String renew() throws InterruptedException;
     }
 
-    /** Creates a dispatcher for the author of these operations. */
+    /** Creates a dispatcher that executes commands on behalf of the author in {@code operations}. */
     public CommandDispatcher(CommandContext context, Settings settings, OperationContext operations, Wording wording) {
         this.context = context;
         this.settings = settings;

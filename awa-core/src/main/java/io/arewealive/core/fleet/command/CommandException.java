@@ -2,7 +2,7 @@ package io.arewealive.core.fleet.command;
 
 import io.arewealive.heartbeat.StateCode;
 
-/** The reason why a command was not executed. It becomes the response. */
+/** Thrown when a command is invalid or refused. The code and the message become the response to the command. */
 final class CommandException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

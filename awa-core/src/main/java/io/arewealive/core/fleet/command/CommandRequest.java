@@ -66,7 +66,10 @@ record CommandRequest(JsonObject whole, JsonObject command) {
         return text(command, "group");
     }
 
-    /** Returns the group of a command that changes something, which has no default. */
+    /**
+     * Returns the "group" field, which selects the targets. Throws if the field is missing, because commands that
+     * change something have no default target.
+     */
     String requireGroup() {
         return group().orElseThrow(() ->
                 CommandException.notUnderstood("missing \"group\": a name, a cluster, a host, local or all"));
@@ -76,7 +79,7 @@ record CommandRequest(JsonObject whole, JsonObject command) {
         return text(command, "type").orElse(TargetSelection.ALL);
     }
 
-    /** Returns a text or a number in an object, as text. */
+    /** Returns the string or number in the named field of a JSON object, as text. */
     static Optional<String> text(JsonObject object, String name) {
         JsonValue value = object.get(name);
         if (value instanceof JsonString text) {
@@ -99,7 +102,7 @@ record CommandRequest(JsonObject whole, JsonObject command) {
         return Integer.parseInt(text);
     }
 
-    /** Returns the action options in an object. */
+    /** Parses the action options, such as retries and expiry, from a JSON object. */
     static ActionOptions options(JsonObject object, Instant now) {
         try {
             int retries = text(object, "retries").map(CommandRequest::retries).orElse(0);

@@ -68,12 +68,12 @@ final class HeartbeatJson {
         });
     }
 
-    /** The format has no time zone, so all times are in UTC. */
+    /** Formats a time in UTC, because the format has no time zone. */
     private static String time(Instant time) {
         return TIME.format(time);
     }
 
-    /** Writes actions in the format in which they can be requested, with their progress. */
+    /** Writes actions as JSON, with the same fields that are used to request them, plus their progress. */
     static JsonArray actions(List<Action> actions, Function<Action, Optional<String>> waitsFor) {
         JsonArrayBuilder list = JSON.createArrayBuilder();
         for (Action action : actions) {

@@ -26,12 +26,15 @@ public final class HostReport {
 
     private HostReport() {}
 
-    /** Responds to requests for the report of this host. */
+    /** Registers the handler that returns this host's report to other nodes. */
     public static void answer(Requests requests) {
         requests.handle(TOPIC, (from, question) -> local().toString().getBytes(UTF_8));
     }
 
-    /** Returns the reports of all hosts with online nodes, by node name. A host that does not respond in time has a problem instead. */
+    /**
+     * Returns the reports of all hosts with online nodes, by node name. If a node does not respond in time, its entry
+     * contains a "problem" field instead.
+     */
     static JsonObject all(Requests requests) throws InterruptedException {
         JsonObjectBuilder all = HeartbeatJson.JSON.createObjectBuilder();
         requests.send(TOPIC, new byte[0], TIMEOUT).stream()
@@ -63,7 +66,7 @@ public final class HostReport {
                                     .add("IP", address(each))
                                     .add("STATE", isUp(each) ? "UP" : "DOWN")));
         } catch (SocketException e) {
-            // there are no interfaces, or the system does not list them
+            // Report no interfaces: there are none, or the system does not list them.
         }
         return HeartbeatJson.JSON
                 .createObjectBuilder()

@@ -3,9 +3,9 @@ package io.arewealive.core.fleet.command;
 import java.util.Locale;
 
 /**
- * Converts JSON as people type it to strict JSON. Texts may have single quotes, names and simple words may have none, lists may end with a
- * comma, and comments begin with {@code #}. This is what Perl's JSON module accepts as "relaxed" with single quotes and bare keys. Other
- * errors remain, so that the parser reports them.
+ * Converts hand-typed JSON to strict JSON. Strings may use single quotes, names and simple words may be unquoted, lists
+ * may have a trailing comma, and comments begin with {@code #}. This matches the "relaxed" mode of Perl's JSON module,
+ * with single quotes and bare keys enabled. Other errors are passed through, so that the parser reports them.
  */
 final class RelaxedJson {
 
@@ -60,12 +60,12 @@ final class RelaxedJson {
             }
         }
         if (position < text.length()) {
-            strict.append('"'); // otherwise it is not closed, and the parser reports that
+            strict.append('"'); // close only a terminated string, so that the parser reports a missing quote
             position++;
         }
     }
 
-    /** Omits a comma at the end of a list or an object. */
+    /** Copies a comma, unless it is a trailing comma in a list or an object. */
     private void comma() {
         int behind = position + 1;
         while (behind < text.length() && Character.isWhitespace(text.charAt(behind))) {
@@ -92,7 +92,7 @@ final class RelaxedJson {
         strict.append(isValue && !isName() ? word : '"' + word + '"');
     }
 
-    /** Returns whether the next character is a colon. */
+    /** Returns true if the word just read is a field name, that is, if the next non-blank character is a colon. */
     private boolean isName() {
         int behind = position;
         while (behind < text.length() && Character.isWhitespace(text.charAt(behind))) {

@@ -46,8 +46,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the actions that are assigned to this node. An action starts when this node reads in its record that it is the one to run it, and
- * each attempt starts once. Therefore a lost response has no effect, and a restarted process does not run an attempt again.
+ * Runs the actions that are assigned to this node.
+ *
+ * <p>An action starts when this node sees its own assignment in the action's record, and each attempt starts only once.
+ * Therefore, a lost response to a write is harmless, and a restarted process does not repeat an attempt.
  */
 public final class ActionExecutor {
 
@@ -64,14 +66,17 @@ public final class ActionExecutor {
     private final Map<Long, ActionAttempt> attempts = new HashMap<>();
     private final Set<Long> writing = new HashSet<>();
 
-    /** The keys of the targets whose steps are running here. These outlast their action if the others have taken this node for lost. */
+    /**
+     * The keys of the targets for which steps are running on this node. The steps can outlive their action if other
+     * nodes have declared this node lost.
+     */
     private final Set<String> busy = new HashSet<>();
 
     /**
      * Creates an executor, which starts actions after {@link #snapshotChanged}.
      *
      * @param definitions returns the definition of a service or an instance on this node, by its key
-     * @param isolation runs a named part of an update, so that its failure does not end the others
+     * @param isolation runs a named part of an update, so that a failure in one part does not abort the other parts
      */
     public ActionExecutor(
             ControllerContext context,
@@ -106,7 +111,7 @@ public final class ActionExecutor {
     }
 
     private void requestUpdate() {
-        if (!isUpdateDue.getAndSet(true)) { // one update sees all changes
+        if (!isUpdateDue.getAndSet(true)) { // schedule at most one update, which will see all changes
             Runnable unused = background.after(Duration.ZERO, this::update);
         }
     }
@@ -146,8 +151,9 @@ public final class ActionExecutor {
     }
 
     /**
-     * Writes that this node runs an action. For a change of a role, the write fails if another one in the group has been added, begun or
-     * completed since the snapshot: two promotes that are each allowed alone must not both start.
+     * Claims an action by writing that this node runs it. For a role change, the write fails if another role change in
+     * the group has been added, started or completed since the snapshot. This prevents two promotes from both starting
+     * when each would be allowed on its own.
      */
     private void claim(RecordSnapshot all, ActionsSnapshot actions, Action started) {
         List<KvWrite> writes = new ArrayList<>();
@@ -175,7 +181,10 @@ public final class ActionExecutor {
                 && action.progress().assignment().filter(self::equals).isPresent();
     }
 
-    /** Starts this attempt unless this process has started it already. Once it has ended, submits its outcome until that is stored. */
+    /**
+     * Starts the action's current attempt, unless this process has already started it. After the attempt has finished,
+     * each call submits the outcome until it is stored.
+     */
     private void startOrComplete(Action action, RegistrySnapshot records) {
         ActionAttempt step = attempts.get(action.id());
         if (step == null || step.number != action.progress().attempt()) {
@@ -196,7 +205,7 @@ public final class ActionExecutor {
 
     private void run(Action action, ActionAttempt step, RegistrySnapshot records) {
         long began = context.nanos().getAsLong();
-        // As a stage of the future, an exception fails the attempt and releases its target.
+        // Start inside a stage of the future, so that an exception fails the attempt and releases its target.
         var unused = CompletableFuture.completedFuture(action.order().key())
                 .thenCompose(key -> definitions
                         .apply(key)
@@ -241,7 +250,9 @@ public final class ActionExecutor {
         }
         StepRunner.Commands commands = type -> {
             if (action.options().isRepair()
-                    && !isStillStored(action)) { // nobody waits for it, so requests may have followed
+                    // Abort: the cluster no longer waits for this repair, so other actions may have been requested
+                    // since.
+                    && !isStillStored(action)) {
                 throw new IllegalStateException("its node has lost contact with the cluster");
             }
             ServiceAction command = definition.actions().get(type.word());
@@ -315,13 +326,15 @@ public final class ActionExecutor {
             next = desired.stopped(action.order().type().expectsStopped());
         }
         next = action.order().type().role().map(next::withRole).orElse(next);
-        if (changes || !next.equals(desired)) { // the node that monitors it notices this write and probes it at once
+        if (changes || !next.equals(desired)) { // this write also makes the monitoring node probe the target at once
             writes.add(records.desiredStateWrite(key, next));
         }
-        if (next.stopped() && records.restarts(key).isPresent()) { // its warning would return with the next start
+        // clear the restart history, or its warning would reappear at the next start
+        if (next.stopped() && records.restarts(key).isPresent()) {
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
         }
-        // Last: a snapshot may end within a transaction, and must contain the action or the new role.
+        // Delete the action last. A snapshot may contain only the first part of a transaction, and must show either the
+        // action or the new role.
         writes.add(ActionRecords.ACTIONS.deleteAt(revision(records, action), ActionRecords.name(action.id())));
         submit(action.id(), writes, notices);
     }
@@ -338,7 +351,8 @@ public final class ActionExecutor {
         ActionAttempt attempt = attempts.get(next.id());
         boolean isOnlyRestart =
                 records.restarts(key).filter(each -> each.series().count() == 1).isPresent();
-        if (attempt != null && attempt.isOver && !attempt.hasRunCommand && isOnlyRestart) { // so there was none
+        // No command ran, so remove the record of this restart.
+        if (attempt != null && attempt.isOver && !attempt.hasRunCommand && isOnlyRestart) {
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
         }
         writes.add(ActionRecords.ACTIONS.deleteAt(revision, name));
@@ -349,7 +363,10 @@ public final class ActionExecutor {
         return Objects.requireNonNull(records.actions().get(action.id())).revision();
     }
 
-    /** Submits writes unless others for the same action are in progress. The next update reads the outcome in the records. */
+    /**
+     * Submits the writes, unless another write for the same action is in progress. The next update reads the outcome
+     * from the records.
+     */
     private void submit(long id, List<KvWrite> writes, List<ClusterEventDraft> notices) {
         if (writing.add(id)) {
             var all = new KvWrite.All(writes);

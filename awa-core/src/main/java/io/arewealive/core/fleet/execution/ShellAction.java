@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs a shell command from this node's own settings. Processes that it starts may keep running after it has succeeded.
+ * Runs a shell command from this node's own settings. Processes that the command starts may keep running after it has
+ * succeeded.
  *
- * @param purpose describes the purpose
+ * @param purpose a description of why the command runs
  * @param command the shell command
- * @param timeout its time limit
- * @param exec runs it
+ * @param timeout the time limit of the command
+ * @param exec runs the command
  */
 public record ShellAction(String purpose, String command, Duration timeout, NodeExec exec) implements ServiceAction {
 

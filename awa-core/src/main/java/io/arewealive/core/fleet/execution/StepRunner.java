@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Executes {@link Step}s for one target. No thread waits between them. Thread-safe.
+ * Executes {@link Step}s for one target. No thread is blocked between steps. Thread-safe.
  *
- * @param timeout that of one probe
+ * @param timeout the time limit of each probe
  * @param commands runs a command, and may block
  */
 public record StepRunner(
@@ -29,7 +29,10 @@ public record StepRunner(
         void run(ActionType command) throws Exception;
     }
 
-    /** Begins with a step, and returns immediately. The result is the failure at the end, if any; it is never set if the node stops. */
+    /**
+     * Starts executing at the given step, and returns immediately. The future completes with the failure reason, or
+     * with an empty value on success. It never completes if the node stops.
+     */
     public CompletableFuture<Optional<String>> start(Step first) {
         var result = new CompletableFuture<Optional<String>>();
         proceed(() -> first, result);
@@ -56,7 +59,7 @@ public record StepRunner(
             } else if (step instanceof Step.End end) {
                 result.complete(end.failure());
             }
-        } catch (RuntimeException e) { // as when too many threads hang
+        } catch (RuntimeException e) { // for example, a task is rejected because too many threads hang
             result.complete(Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH)));
         }
     }
@@ -68,7 +71,7 @@ public record StepRunner(
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.of("the node was stopped while it ran");
-        } catch (Throwable e) { // thrown by the command
+        } catch (Throwable e) { // a command may throw anything
             return Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH));
         }
     }

@@ -26,7 +26,7 @@ public record ProgramWorker(WorkerSettings settings, NodeExec exec) implements W
         }
     }
 
-    /** Returns the input, which contains one object for each change. */
+    /** Returns the JSON text for the program's standard input, with one object for each change. */
     static String text(List<ServiceChange> changes) {
         JsonProvider json = JsonProvider.provider();
         JsonArrayBuilder all = json.createArrayBuilder();

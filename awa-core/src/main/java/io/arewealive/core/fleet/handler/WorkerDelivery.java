@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Delivers events to a worker while this node is its leader, and stores the progress. */
+/** Delivers events to a worker while this node holds the worker's leadership, and stores the delivery progress. */
 final class WorkerDelivery implements LeaderTask {
 
     private static final Duration INTERVAL = Duration.ofMillis(250);
@@ -61,7 +61,9 @@ final class WorkerDelivery implements LeaderTask {
                 store(progress, token);
             } else {
                 progress = new WorkerProgress(
-                        until, problem); // the worker does not handle these events, so this need not be stored
+                        // Advance in memory only: the worker does not handle these events, so the progress need not be
+                        // stored.
+                        until, problem);
             }
             pause = problem.isEmpty() ? INTERVAL : Backoff.next(pause, MAX_RETRY_DELAY);
             if (next.size() < BATCH_SIZE || problem.isPresent()) {
@@ -71,8 +73,8 @@ final class WorkerDelivery implements LeaderTask {
     }
 
     /**
-     * Returns the progress that the previous leader has stored. This node's copy of the store contains it as soon as it contains the lease
-     * of this node.
+     * Returns the progress that the previous leader has stored. First waits until this node's copy of the store
+     * contains this node's lease, because the copy is then certain to contain that progress too.
      */
     private WorkerProgress begin(long token) throws InterruptedException {
         RecordSnapshot records = context.records().snapshot();
@@ -85,19 +87,19 @@ final class WorkerDelivery implements LeaderTask {
             return noted.get();
         }
         var first = new WorkerProgress(
-                events.last(EventStream.CLUSTER), Optional.empty()); // earlier events are not delivered
+                events.last(EventStream.CLUSTER), Optional.empty()); // a new worker does not receive earlier events
         store(first, token);
         return first;
     }
 
-    /** Returns the reason of a failure. */
+    /** Passes the changes to the worker. Returns the failure reason, or empty on success. */
     private Optional<String> tryToWork(List<ServiceChange> changes) throws InterruptedException {
         try {
             worker.work(changes);
             return Optional.empty();
         } catch (InterruptedException e) {
             throw e;
-        } catch (Throwable e) { // thrown by the worker
+        } catch (Throwable e) { // a worker may throw anything
             return Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH));
         }
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * The progress of a worker, stored in {@code awa/worker/NAME}.
  *
- * @param event the number of the last event that it has handled or skipped
- * @param problem why it could not handle the next one, if it failed
+ * @param event the number of the last event that the worker has handled or skipped
+ * @param problem why the worker could not handle the next event, if it failed
  */
 public record WorkerProgress(long event, Optional<String> problem) {
 

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The workers of this node. Of all workers in the cluster with the same name, only the leader of {@code worker.NAME} is active.
- * Thread-safe.
+ * The workers registered on this node. If several nodes have a worker with the same name, only the worker on the node
+ * that holds the leadership {@code worker.NAME} is active. Thread-safe.
  */
 public final class Workers {
 
-    /** The prefix of the leaderships of workers. */
+    /** The prefix of the leadership name of each worker. */
     static final String LEADERSHIP_PREFIX = "worker.";
 
     private final LeadershipController leaderships;

@@ -9,7 +9,8 @@ import java.util.List;
 public interface DefinitionSource {
 
     /**
-     * Returns all current definitions; the same list object as before while nothing has changed. Called often, always by the same thread.
+     * Returns all current definitions. Returns the same list instance as long as nothing has changed. This method is
+     * called often, always by the same thread.
      */
     List<ServiceDefinition> definitions(RecordSnapshot records);
 }

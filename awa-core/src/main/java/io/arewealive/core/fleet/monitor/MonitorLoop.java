@@ -43,8 +43,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Feeds the controllers of this node with the results of probes and the state of the cluster, and executes their decisions. It has no thread: one
- * caller calls {@link #step} when that is due, or when it is woken. The other methods are thread-safe.
+ * Feeds this node's target controllers with probe results and the cluster state, and executes their decisions. The loop
+ * has no thread of its own: a single caller invokes {@link #step} when a step is due or a wake-up is requested. The
+ * other methods are thread-safe.
  */
 public final class MonitorLoop {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
@@ -62,16 +63,19 @@ public final class MonitorLoop {
     private long updateNanos;
     private Optional<ProberInputs> verified = Optional.empty();
 
-    /** What the record of this node depends on. Comparing the records of a thousand services every second would be expensive. */
+    /**
+     * The inputs of this node's {@link Prober} record. The record is rebuilt and compared only when they change,
+     * because comparing a thousand services every second would be expensive.
+     */
     private record ProberInputs(long revision, long changes, String name, Set<String> unreachable) {}
 
     /**
      * Creates the loop.
      *
-     * @param workers run probes and the actions of checks
-     * @param mayStop whether the machine with a name may stop without a request
-     * @param wake has {@link #step} called soon; called on any thread
-     * @param isolation runs a named part of a step, so that its failure does not end the others
+     * @param workers run probes and the repair actions of checks
+     * @param mayStop tests whether the named machine may stop without a request
+     * @param wake requests a call of {@link #step} soon; may be called on any thread
+     * @param isolation runs a named part of a step, so that a failure in one part does not abort the other parts
      */
     public MonitorLoop(
             ControllerContext context,
@@ -111,7 +115,7 @@ public final class MonitorLoop {
         return targets.find(key).map(TargetController::definition);
     }
 
-    /** Probes a target ahead of its time, unless it is known to be healthy. */
+    /** Probes a target ahead of schedule, unless the target is known to be healthy. */
     void refresh(String key) {
         if (targets.find(key).isPresent()) {
             post(() -> targets.find(key)
@@ -125,7 +129,10 @@ public final class MonitorLoop {
         wake.run();
     }
 
-    /** Returns when to call this again; empty if there is nothing to monitor. */
+    /**
+     * Runs one iteration of the loop. Returns the monotonic time at which the next call is due; empty if there is
+     * nothing to monitor.
+     */
     public OptionalLong step() {
         boolean isDue = !inbox.isEmpty() || now() - updateNanos >= 0;
         for (Runnable change = inbox.poll(); change != null; change = inbox.poll()) {
@@ -142,10 +149,17 @@ public final class MonitorLoop {
         return OptionalLong.of(Math.min(scheduler.startDue(), updateNanos));
     }
 
-    /** Returns whether there is nothing to monitor. A node that cannot write keeps its targets: a check may have to free its full disk. */
+    /**
+     * Refreshes the targets and executes the decisions of their controllers. Returns true if there is nothing to
+     * monitor.
+     *
+     * <p>A node that cannot write to the store keeps monitoring its targets, because a check's repair action may be
+     * needed to free the node's full disk.
+     */
     private boolean update() {
         NodeSnapshot snapshot = context.snapshot().get();
-        // Read before the definitions, so that results of an older definition never overwrite a newer record.
+        // Read the records before the definitions, so that results for an outdated definition never overwrite a newer
+        // record.
         RecordSnapshot all = context.records().snapshot();
         var view = new FleetView(all, snapshot, context.wall().get());
         if (view.isCurrent()) {
@@ -178,7 +192,10 @@ public final class MonitorLoop {
                 && (records.states().isEmpty() || !records.probers().isEmpty());
     }
 
-    /** Stores what this node monitors, if that has changed. Returns whether it had not. */
+    /**
+     * Returns true if this node's {@link Prober} record, which lists what the node monitors, is up to date. Otherwise,
+     * submits a write that updates the record, and returns false.
+     */
     private boolean isProberStored(FleetView view) {
         String id = view.status().viewerId().toString();
         SortedSet<String> unreachable = targets.unreachable();
@@ -242,7 +259,8 @@ public final class MonitorLoop {
                     new Change(records.desiredStateWrite(
                             key, records.desiredState(key).stopped(false))));
         } else if (decision instanceof Decision.Restart restart) {
-            if (all.isComplete() && hasRoomForAction(view)) { // one at a time, because each takes the next id
+            // Submit one restart at a time, because each restart takes the next action id.
+            if (all.isComplete() && hasRoomForAction(view)) {
                 write(ActionRecords.LAST_ID.key(""), restart(target.definition(), restart.record(), view, all));
             }
         } else if (decision instanceof Decision.RunAction run) {
@@ -265,7 +283,10 @@ public final class MonitorLoop {
                 < ActionExecutor.MAX_RUNNING;
     }
 
-    /** The write fails if an action has been requested since the snapshot, or the desired state has changed. Later actions wait for this one. */
+    /**
+     * Returns the change that queues an automatic restart on this node. The write fails if an action has been requested
+     * or the desired state has changed since the snapshot. Actions that are requested later wait for this restart.
+     */
     private Change restart(ServiceDefinition service, RestartRecord record, FleetView view, RecordSnapshot all) {
         String key = service.key();
         long id = ActionRecords.lastId(all) + 1;
@@ -307,7 +328,7 @@ public final class MonitorLoop {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new CheckRepair.Result(CheckRepair.Outcome.FAILED, "the node was stopped while it ran");
-        } catch (RuntimeException | Error e) { // the controller must learn of the end
+        } catch (RuntimeException | Error e) { // the controller must always be told that the action has finished
             return new CheckRepair.Result(CheckRepair.Outcome.FAILED, e.toString());
         }
     }

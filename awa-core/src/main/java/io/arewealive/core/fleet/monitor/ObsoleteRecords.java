@@ -19,12 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the records of nodes that are not in the node table, and of targets that no node knows. Has no side effects. */
+/**
+ * Finds obsolete records: the records of nodes that are no longer in the node table, and the records of targets that no
+ * node knows. Has no side effects.
+ */
 final class ObsoleteRecords {
 
     private ObsoleteRecords() {}
 
-    /** Returns the deletions, by the key under which they are written. */
+    /** Returns the changes that delete the obsolete records, by record key. */
     static Map<String, Change> of(FleetView view) {
         RegistrySnapshot records = view.records();
         Map<String, Change> deletions = new LinkedHashMap<>();
@@ -69,7 +72,10 @@ final class ObsoleteRecords {
         return deletions;
     }
 
-    /** A renamed node keeps its former name in its record until it has made the writes of {@link RenamedChecks}. */
+    /**
+     * Returns true if the key belongs to a check on a renamed node that has not yet migrated its records. Such a node
+     * keeps its old name in its {@link Prober} record until it has made the writes of {@link RenamedChecks}.
+     */
     private static boolean awaitsRename(String key, RegistrySnapshot records) {
         return LocalCheck.isLocalCheck(key)
                 && records.allProbers().stream()
@@ -78,7 +84,11 @@ final class ObsoleteRecords {
                                         && prober.services().contains(key));
     }
 
-    /** A service that returns with a new server would otherwise have the role in its settings again, or be restarted against a request. */
+    /**
+     * Returns true if a service's desired state must be kept although no node knows the service. Without the desired
+     * state, a service that reappears with a replacement server would revert to the role in its settings, or be
+     * restarted against an operator's request.
+     */
     private static boolean outlastsNodes(String key, FleetView view) {
         DesiredServiceState desired = view.records().desiredState(key);
         return Level.of(key) == Level.SERVICES
@@ -88,8 +98,10 @@ final class ObsoleteRecords {
     }
 
     /**
-     * A master keeps running while its server is replaced, and must keep others from being promoted. One that has this role only from settings
-     * is forgotten if nothing could be promoted, or if the settings now name another master.
+     * Returns true if the record of a master must be kept although no node knows the service. A master keeps running
+     * while its AWA server is replaced, and its record must prevent other services from being promoted. If the master
+     * role comes only from the settings, the record is not needed when no service could be promoted, or when the
+     * settings now name another master.
      */
     private static boolean isNeededAsMaster(String key, Set<String> known, FleetView view) {
         RegistrySnapshot records = view.records();

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Probes services, each at its own interval and on a thread of its own, so that a hanging probe delays no other. All methods must be called
- * by the same thread; probe threads only hand over their results.
+ * Probes services, each at its own interval and on its own thread, so that a hung probe does not delay other probes.
+ * All methods must be called by the same thread; probe threads only hand over their results.
  */
 final class ProbeScheduler {
 
@@ -35,8 +35,8 @@ final class ProbeScheduler {
 
     private static final long NEVER = Long.MAX_VALUE;
     /**
-     * After its timeout and this time, a probe that does not return is abandoned, and the service is probed on another thread. The time
-     * triples with each abandoned probe.
+     * How long after its timeout a hung probe is abandoned, so that the service can be probed on another thread. This
+     * delay triples with each abandoned probe of the service.
      */
     private static final Duration ABANDON_TIMEOUT = Duration.ofSeconds(10);
 
@@ -94,7 +94,7 @@ final class ProbeScheduler {
             finding = ProbeCalls.run(definition.probe(), wall.get(), definition.probeTimeout());
             synchronized (this) {
                 isRunning = false;
-                boolean unused = Thread.interrupted(); // the interrupt was meant for this run
+                boolean unused = Thread.interrupted(); // clear an interrupt that was meant for this run
             }
             completed.add(this);
             if (!Optional.of(finding.code()).equals(expected)) {
@@ -109,7 +109,12 @@ final class ProbeScheduler {
         }
     }
 
-    /** @param wake called when a probe returns a state other than the confirmed one, so that it is processed immediately */
+    /**
+     * Creates a scheduler.
+     *
+     * @param wake called when a probe returns a state that differs from the confirmed state, so that the result is
+     *     processed immediately
+     */
     ProbeScheduler(Executor probeThreads, LongSupplier nanos, Supplier<Instant> wall, Runnable wake) {
         this.nanos = nanos;
         this.wall = wall;
@@ -138,7 +143,10 @@ final class ProbeScheduler {
         }
     }
 
-    /** Probes a service as soon as possible, because the state of another one depends on it. */
+    /**
+     * Moves the next probe of a service forward to now, unless a probe is already running. Used, for example, when the
+     * state of another target depends on the result.
+     */
     void probeSoon(TargetController service) {
         ServiceSchedule schedule = schedules.get(service);
         if (schedule != null
@@ -150,12 +158,15 @@ final class ProbeScheduler {
         }
     }
 
-    /** Probes a service now, because an action has changed the service. */
+    /**
+     * Discards any running probe of a service and schedules a new probe immediately, because an action has changed the
+     * service.
+     */
     void probeNow(TargetController service) {
         ServiceSchedule schedule = schedules.get(service);
         if (schedule != null) {
             ProbeRun last = running.remove(schedule);
-            if (last != null) { // it may have seen the state before or during the action
+            if (last != null) { // discard it: it may have seen the state before or during the action
                 last.isLate = true;
                 last.interrupt();
             }
@@ -166,7 +177,7 @@ final class ProbeScheduler {
         }
     }
 
-    /** Passes the results to the controllers, also those of probes that have exceeded their time. */
+    /** Passes the results of completed probes to the controllers, and reports the probes that have timed out. */
     void collectResults() {
         for (ProbeRun run = completed.poll(); run != null; run = completed.poll()) {
             running.remove(run.schedule, run);
@@ -179,7 +190,10 @@ final class ProbeScheduler {
         running.values().forEach(run -> checkTimeout(run, now));
     }
 
-    /** Starts the probes that are due. Returns when to collect results again unless there is a notification before. */
+    /**
+     * Starts the probes that are due. Returns the monotonic time at which the caller should collect results again,
+     * unless it is woken earlier.
+     */
     long startDue() {
         long now = nanos.getAsLong();
         while (!due.isEmpty() && due.peek().dueNanos - now <= 0) {
@@ -195,7 +209,7 @@ final class ProbeScheduler {
         return Math.min(late, next);
     }
 
-    /** Returns whether a controller has something to decide since the last call. */
+    /** Returns true if a result since the last call requires a controller to make a decision. Resets that flag. */
     boolean takeNewResults() {
         boolean had = hasNewResults;
         hasNewResults = false;
@@ -220,7 +234,7 @@ final class ProbeScheduler {
 
     private void start(ServiceSchedule schedule, long now) {
         ProbeRun last = running.get(schedule);
-        if (last != null && last.isLate) { // it has not returned, which counts as no response
+        if (last != null && last.isLate) { // the previous probe still hangs, which counts as no response
             addResult(schedule, noResponse(schedule.service.definition()));
             if (schedule.abandonedProbes < MAX_ABANDONED
                     && now - limit(last)
@@ -239,7 +253,7 @@ final class ProbeScheduler {
             try {
                 probeThreads.execute(run);
             } catch (RejectedExecutionException e) {
-                running.remove(schedule); // the next one is tried when it is due
+                running.remove(schedule); // try again when the next probe is due
                 addResult(schedule, Observation.unknown("too many other probes hang"));
             }
         }
@@ -248,14 +262,14 @@ final class ProbeScheduler {
 
     private void addResult(ServiceSchedule schedule, Observation finding) {
         if (schedules.get(schedule.service) != schedule) {
-            return; // another node monitors it now
+            return; // ignore the result: another node monitors the service now
         }
         Duration before = schedule.service.interval();
         hasNewResults |= schedule.service.observed(finding, nanos.getAsLong(), wall.get());
         Duration interval = schedule.service.interval();
-        boolean wasNotSeen = finding.code() == StateCode.UNKNOWN; // as when too many programs run
+        boolean wasNotSeen = finding.code() == StateCode.UNKNOWN; // for example, too many programs are running
         if ((interval.compareTo(before) < 0 || wasNotSeen) && due.remove(schedule)) {
-            schedule.dueNanos = nanos.getAsLong(); // to confirm the state sooner
+            schedule.dueNanos = nanos.getAsLong(); // probe earlier, to confirm the state sooner
             reschedule(schedule, schedule.dueNanos, wasNotSeen ? UNKNOWN_RETRY_INTERVAL : interval);
         }
     }

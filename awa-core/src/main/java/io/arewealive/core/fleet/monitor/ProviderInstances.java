@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Monitors the instances of a provider. The node that monitors the provider queries it and stores the result in {@code awa/provider/NAME}.
- * All nodes with this provider share the probes that determine whether the instances can be reached.
+ * Monitors the instances of a provider. The node that monitors the provider queries it and stores the result in {@code
+ * awa/provider/NAME}. The reachability probes of the instances are spread over all nodes that have this provider.
  */
 final class ProviderInstances implements Probe, DefinitionSource {
 
@@ -60,7 +60,11 @@ final class ProviderInstances implements Probe, DefinitionSource {
     private long revision = -1;
     private List<ServiceDefinition> definitions = List.of();
 
-    /** @param interval the time between two queries of the provider; the instances are probed at least every 10 s */
+    /**
+     * Creates the monitor for one provider.
+     *
+     * @param interval the time between two queries of the provider; the instances are probed at least every 10 s
+     */
     ProviderInstances(String name, InstanceProvider provider, Duration interval, ControllerContext context) {
         this.name = name;
         this.provider = provider;
@@ -118,7 +122,10 @@ final class ProviderInstances implements Probe, DefinitionSource {
                 ServiceDefinition.DEFAULT_ACTION_TIMEOUT);
     }
 
-    /** Asks the provider for the probe when it is first used, on the thread of that probe: the provider may fail or block. */
+    /**
+     * Returns the reachability probe of an instance. The provider is asked for the actual probe on first use, on the
+     * probe thread, because the provider may fail or block.
+     */
     private Probe reach(Instance instance) {
         var created = new AtomicReference<Probe>();
         return (now, timeout) -> {

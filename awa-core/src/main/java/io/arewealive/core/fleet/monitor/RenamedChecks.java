@@ -8,12 +8,15 @@ import io.arewealive.kv.KvWrite;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lets the schedules and silences of checks follow a node to its new name. Has no side effects. */
+/** Migrates the schedules and silences of checks when a node is renamed. Has no side effects. */
 final class RenamedChecks {
 
     private RenamedChecks() {}
 
-    /** Returns the writes that remain. The node makes them before it changes its own record, which has its former name until then. */
+    /**
+     * Returns the writes that are still needed to migrate the checks to the node's new name. The node makes these
+     * writes before it updates its own record, so that record keeps the old name until the migration is complete.
+     */
     static List<KvWrite> writes(RegistrySnapshot records, String former, String name) {
         List<KvWrite> writes = new ArrayList<>();
         records.checks().forEach((check, stored) -> {

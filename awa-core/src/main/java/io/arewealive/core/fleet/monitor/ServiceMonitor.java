@@ -44,7 +44,7 @@ public final class ServiceMonitor implements AutoCloseable {
      *
      * @param definitions the definitions in this node's settings
      * @param stored the sources of definitions in the store
-     * @param mayStop whether the machine with a name may stop without a request
+     * @param mayStop tests whether the named machine may stop without a request
      */
     public ServiceMonitor(
             Threads threads,
@@ -63,7 +63,7 @@ public final class ServiceMonitor implements AutoCloseable {
                 () -> LockSupport.unpark(thread),
                 (what, part) -> threads.reportingFailures(what, part).run());
         for (int i = 0; i < stored.size(); i++) {
-            loop.addSource("/" + i, stored.get(i)); // which cannot be the name of a provider
+            loop.addSource("/" + i, stored.get(i)); // the slash avoids a clash with provider names
         }
         definitions.forEach(loop::add);
         thread.start();
@@ -113,7 +113,10 @@ public final class ServiceMonitor implements AutoCloseable {
         loop.refresh(key);
     }
 
-    /** Wakes the monitoring thread if it has nothing to do and the store contains definitions. Returns immediately. */
+    /**
+     * Wakes the monitoring thread if it is idle and the store contains service or check definitions. Returns
+     * immediately.
+     */
     public void snapshotChanged() {
         if (idle) {
             RecordSnapshot records = context.records().snapshot();

@@ -45,7 +45,10 @@ final class Targets {
         return byKey.values();
     }
 
-    /** Adds a definition of the settings or the application. It takes precedence over those of sources. */
+    /**
+     * Adds a definition from the settings or the application. It takes precedence over a definition with the same key
+     * from a {@link DefinitionSource}.
+     */
     void addOwn(ServiceDefinition definition) {
         ownKeys.add(definition.key());
         add(definition);
@@ -56,7 +59,7 @@ final class Targets {
         remove(key);
     }
 
-    /** Returns how often a target was added or removed. */
+    /** Returns a counter that increases whenever a target is added or removed. */
     long changes() {
         return changes;
     }
@@ -72,7 +75,7 @@ final class Targets {
         Optional.ofNullable(byKey.remove(key)).ifPresent(onRemoval);
     }
 
-    /** Applies the changes of a source. */
+    /** Adds, replaces and removes targets so that they match the current definitions of a source. */
     @SuppressWarnings("ReferenceEquality") // a source returns the same list while nothing has changed
     void follow(String source, List<ServiceDefinition> definitions) {
         List<ServiceDefinition> before = bySource.getOrDefault(source, List.of());
@@ -93,7 +96,7 @@ final class Targets {
         bySource.put(source, definitions);
     }
 
-    /** Removes the definitions of all other sources. */
+    /** Removes the targets of all sources whose names are not in the given set. */
     void retainSources(Set<String> names) {
         for (String source : List.copyOf(bySource.keySet())) {
             if (!names.contains(source)) {
@@ -103,7 +106,7 @@ final class Targets {
         }
     }
 
-    /** Returns the check on this node on which a check depends. */
+    /** Returns the controller of the check that the given check depends on, on this node. */
     Optional<TargetController> dependencyOf(ServiceDefinition definition) {
         String dependency =
                 definition.level() == Level.CHECKS ? definition.service().cluster() : "";
@@ -114,7 +117,7 @@ final class Targets {
                         .key());
     }
 
-    /** Returns the keys of the targets that this node leaves to others. */
+    /** Returns the keys of the targets that this node cannot reach, and therefore leaves to other nodes. */
     SortedSet<String> unreachable() {
         return all().stream()
                 .filter(TargetController::isUnreachable)
@@ -122,7 +125,10 @@ final class Targets {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns what the cluster needs to know of these targets. */
+    /**
+     * Builds this node's {@link Prober} record, which tells the cluster which targets the node knows and which actions
+     * it can run.
+     */
     Prober describe(ClusterStatus status, Instant since, SortedSet<String> unreachable) {
         SortedMap<String, List<String>> actions = new TreeMap<>();
         SortedMap<String, String> fingerprints = new TreeMap<>();
@@ -133,7 +139,7 @@ final class Targets {
             if (!definition.actions().isEmpty()) {
                 actions.put(key, definition.actionNames());
             }
-            // Checks are the same on all nodes.
+            // Store no fingerprints for checks, because a check has the same definition on all nodes.
             if (definition.level() != Level.CHECKS && !definition.fingerprint().isEmpty()) {
                 fingerprints.put(key, definition.fingerprint());
             }

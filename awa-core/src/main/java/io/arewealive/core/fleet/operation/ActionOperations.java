@@ -30,14 +30,15 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 
 /**
- * Adds actions to the queue, and removes or retries them. The methods throw a {@link RejectedException} if that is not possible.
+ * Adds actions to the queue, and removes or retries them. The methods throw a {@link RejectedException} if the
+ * operation is not possible.
  *
  * @param context the node that executes the operations
  */
 public record ActionOperations(OperationContext context) {
 
     /** The maximum number of actions in the queue. */
-    static final int MAX_ACTIONS = 900; // together with the record of the last id, they fit into one write
+    static final int MAX_ACTIONS = 900; // small enough that all actions and the last-id record fit into one write
 
     /** Returns the queued actions. */
     public ActionsSnapshot queued() {
@@ -62,7 +63,7 @@ public record ActionOperations(OperationContext context) {
             }
             MasterRules rules =
                     RegistrySnapshot.of(records).actionsSnapshot(status, now).masterRules();
-            requests.stream() // the write of the last id fails if another switch is added meanwhile
+            requests.stream() // race-free: if another switch is added meanwhile, the write of the last id fails
                     .map(ActionRequest::order)
                     .filter(order -> order.type() == ActionType.PROMOTE
                             && order.counterpart().isPresent())
@@ -84,7 +85,8 @@ public record ActionOperations(OperationContext context) {
             added.forEach(
                     action -> writes.add(ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(action.id()), action)));
             writes.addAll(replaced(added, queued));
-            // Last: a snapshot may end within a transaction, and one with this id must contain the new actions.
+            // Write the last id after the actions. A snapshot may contain only the first part of a transaction, and a
+            // snapshot with the new id must also contain the new actions.
             writes.add(ActionRecords.LAST_ID.writeAt(
                     records.revision(ActionRecords.LAST_ID, ""), "", lastId + added.size()));
             return new Computed<>(
@@ -99,7 +101,10 @@ public record ActionOperations(OperationContext context) {
         });
     }
 
-    /** An action that replaces a failed one begins like a retry of it. */
+    /**
+     * Returns the initial progress of a new action. An action that repeats a failed action starts as a retry of the
+     * failed action.
+     */
     private static ActionProgress initialProgress(ActionRequest request, Collection<Action> queued, Instant now) {
         return queued.stream()
                 .filter(action -> action.isStuck() && action.order().equals(request.order()))
@@ -109,8 +114,8 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the action that a new one must wait for. Actions with the same condition run one after the other, and so do actions without a
-     * condition on the same service.
+     * Returns the id of the action that a new action must wait for. Actions with the same condition run one after the
+     * other, and so do unconditional actions on the same target.
      */
     private static OptionalLong predecessor(
             ActionRequest request, Collection<StoredRecord<Action>> queued, List<Action> added) {
@@ -126,7 +131,10 @@ public record ActionOperations(OperationContext context) {
                 .max();
     }
 
-    /** Removes failed actions that the new ones repeat, unless other actions wait for them. */
+    /**
+     * Returns the writes that delete the failed actions that the new actions repeat. A failed action is kept if other
+     * actions wait for it.
+     */
     private static List<KvWrite> replaced(List<Action> added, SortedMap<Long, StoredRecord<Action>> queued) {
         List<KvWrite> writes = new ArrayList<>();
         queued.forEach((id, stored) -> stored.record()
@@ -148,7 +156,7 @@ public record ActionOperations(OperationContext context) {
                 .toList();
     }
 
-    /** Queues a failed action again, without its previous attempts. */
+    /** Queues a failed action again, with its attempt count reset. */
     public Action retry(long id) {
         Instant now = context.clock().get();
         return change(id, "retries", (action, queued) -> {
@@ -164,8 +172,8 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Removes an action. Actions that wait for it continue. For a demote that went wrong, the operator thereby confirms that the service is
-     * no longer a master.
+     * Removes an action, and lets the actions that wait for it continue. Removing a failed demote is the operator's
+     * confirmation that the service is no longer a master, so its role is set to slave.
      */
     public Action forget(long id) {
         return change(id, "continues without", (action, queued) -> {
@@ -180,7 +188,7 @@ public record ActionOperations(OperationContext context) {
         });
     }
 
-    /** Removes an action and all that wait for it. */
+    /** Removes an action and all actions that wait for it. */
     public Action cancel(long id) {
         return change(id, "cancels", (action, queued) -> {
             List<KvWrite> writes = new ArrayList<>();

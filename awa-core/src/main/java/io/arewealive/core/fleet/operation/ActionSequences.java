@@ -40,7 +40,10 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
                 .anyMatch(prober -> prober.can(type.word(), level.key(name)));
     }
 
-    /** Returns a single action, preceded by the start of the instance and its preparation if the instance of the service is not running. */
+    /**
+     * Returns the requests for one action on a service. If the action needs the service's instance and that instance is
+     * down, the requests first start the instance and, for a start action, bootstrap the service.
+     */
     List<ActionRequest> of(ActionType type, ServiceStatus service) {
         var order = new ActionOrder(Level.SERVICES, type, service.name());
         Optional<InstanceStatus> below = instances.stream()
@@ -64,7 +67,10 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         return steps;
     }
 
-    /** An instance that has just been stopped may still have its old state. */
+    /**
+     * Returns true if the instance is not running. An instance that an action has stopped counts as down, because its
+     * probed state may not have been updated yet.
+     */
     private boolean isDown(InstanceStatus instance) {
         boolean wasStopped =
                 page.desiredState(Level.INSTANCES.key(instance.name())).stopped();
@@ -80,8 +86,9 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     /**
-     * Restarts the slaves one after the other. Then the first slave that can be promoted takes over the role of the master, which restarts
-     * last. Services that were stopped on request are left out, unless only such are selected.
+     * Returns the actions for a rolling restart. The slaves restart one after the other. Then the first slave that can
+     * be promoted takes over from the master, which restarts last. Services that were stopped on request are skipped,
+     * unless all selected services are stopped.
      */
     List<ActionRequest> rollingRestart(List<ServiceStatus> selected) {
         List<ServiceStatus> wanted = selected.stream()
@@ -110,7 +117,10 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         return steps;
     }
 
-    /** The actual primary would be restarted first, as if it were a replica. */
+    /**
+     * Rejects a rolling restart if the expected master runs as a replica while another service runs as the primary.
+     * Otherwise, the actual primary would be restarted first, as if it were a replica.
+     */
     private void requireActualPrimary(ServiceStatus master) {
         String key = Level.SERVICES.key(master.name());
         boolean runsAsReplica = actions.replication(key)
@@ -131,7 +141,11 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         }
     }
 
-    /** A group that can change its roles expects a rolling restart to keep a master, and its slaves would copy one that has lost its data. */
+    /**
+     * Rejects a rolling restart if the master is serving and the group has promotable slaves, none of which can take
+     * over. Such a group expects to have a master throughout the restart. Also, if the master lost its data in the
+     * restart, the slaves would replicate that loss.
+     */
     private void requireNoSuccessorExpected(ServiceStatus master, List<ServiceStatus> slaves) {
         List<String> promotable = slaves.stream()
                 .map(ServiceStatus::name)
@@ -144,7 +158,10 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
         }
     }
 
-    /** Returns the first slave that serves and can be promoted; one that is disconnected or in maintenance only if there is no other. */
+    /**
+     * Returns the best slave to promote, among the slaves that are serving and have a promote command. A slave that is
+     * disconnected or in maintenance is chosen only if there is no other.
+     */
     Optional<ServiceStatus> successorAmong(Stream<ServiceStatus> slaves) {
         return slaves.filter(slave -> isServing(slave) && can(Level.SERVICES, ActionType.PROMOTE, slave.name()))
                 .min(Comparator.comparing(this::missesWrites)
@@ -169,14 +186,17 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
                 new ActionOrder(Level.SERVICES, ActionType.RESTART, service.name()), !steps.isEmpty()));
     }
 
-    /** Makes a slave the master, and the master a slave. */
+    /** Returns the actions that demote the master and then promote the slave. */
     List<ActionRequest> switchMaster(ServiceStatus master, ServiceStatus slave) {
         List<ActionRequest> steps = new ArrayList<>();
         addSwitch(master, slave, steps);
         return steps;
     }
 
-    /** If no node can demote the master, that step fails, and an operator confirms that it was done in another way. */
+    /**
+     * Appends the demote and promote actions of a master switch. The demote is added even if no node can run it. It
+     * then fails, and an operator must confirm that the master was demoted in another way.
+     */
     private static void addSwitch(ServiceStatus master, ServiceStatus slave, List<ActionRequest> steps) {
         steps.add(new ActionRequest(
                 new ActionOrder(Level.SERVICES, ActionType.DEMOTE, master.name(), Optional.of(slave.name())),
@@ -186,7 +206,7 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
                 !steps.isEmpty()));
     }
 
-    /** Returns whether a service serves its clients, and no action is changing that. */
+    /** Returns true if the service is serving its clients and no action is changing its state. */
     private boolean isServing(ServiceStatus service) {
         return page.state(Level.SERVICES.key(service.name()))
                 .filter(record -> record.responds() && record.code() == service.code())
