@@ -35,8 +35,8 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
- * Schedules checks on all nodes, and acknowledges or silences their problems. The methods throw a {@link RejectedException} if that is not
- * possible.
+ * Schedules checks on all nodes, and acknowledges or silences their problems. The methods throw a {@link
+ * RejectedException} if the operation is not possible.
  *
  * @param context the node that executes the operations
  */
@@ -46,10 +46,10 @@ public record CheckOperations(OperationContext context) {
     private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
     /**
-     * Schedules checks, or none if one of them is invalid.
+     * Schedules the given checks. If any check is invalid, none is scheduled.
      *
      * @param checks the definitions, by name
-     * @param seals the signatures of those that are signed, by name
+     * @param seals the signatures of the signed checks, by name
      * @return the scheduled checks
      */
     public Collection<ScheduledCheck> schedule(JsonObject checks, Map<String, CheckSeal> seals, Duration interval) {
@@ -87,7 +87,7 @@ public record CheckOperations(OperationContext context) {
         }
     }
 
-    /** Ends the schedule of a check on all nodes, and deletes its results. */
+    /** Unschedules a check on all nodes, and deletes its results. */
     public void unschedule(String name) {
         context.require(records -> {
             long revision = records.revision(ServiceRecords.CHECKS, name);
@@ -135,10 +135,11 @@ public record CheckOperations(OperationContext context) {
     }
 
     /**
-     * Acknowledges the problems of checks, which suppresses alerts until their states change. Returns the number of failed checks.
+     * Acknowledges failing checks, which suppresses their alerts until their states change. Returns the number of
+     * acknowledged checks.
      *
-     * @param name a check, or {@code all}
-     * @param node a node, or {@code all}
+     * @param name a check name, or {@code all}
+     * @param node a node name, or {@code all}
      */
     public int acknowledge(String name, String node) {
         return change(
@@ -148,7 +149,10 @@ public record CheckOperations(OperationContext context) {
                 (check, desired) -> desired.acknowledgement(new Acknowledgement(context.author(), check.since())));
     }
 
-    /** Suppresses the alerts of checks for some time. Returns when that ends. The selection is that of {@link #acknowledge}. */
+    /**
+     * Suppresses the alerts of checks for the given time. Returns the number of silenced checks and the expiry time.
+     * The checks are selected by name and node, as in {@link #acknowledge}.
+     */
     public Silence silence(String name, String node, Duration time) {
         Instant until = context.clock().get().plus(Maintenance.requireTime(time));
         var window = new ResourceMaintenance(until, "silenced by " + context.author());
@@ -159,7 +163,10 @@ public record CheckOperations(OperationContext context) {
     /** How many checks are silenced, and until when. */
     public record Silence(int count, Instant until) {}
 
-    /** Ends the silence of checks, and returns their number. The selection is that of {@link #acknowledge}. */
+    /**
+     * Cancels the silence of checks, and returns the number of selected checks. The checks are selected by name and
+     * node, as in {@link #acknowledge}.
+     */
     public int endSilence(String name, String node) {
         return change(name, node, check -> true, (check, desired) -> desired.withMaintenance(Optional.empty()));
     }

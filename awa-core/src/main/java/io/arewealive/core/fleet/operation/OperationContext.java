@@ -14,12 +14,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Access of operations to the node that executes them.
+ * Gives operations access to the node that executes them.
  *
  * @param status returns the status of the cluster
  * @param updates writes on behalf of the author
  * @param checks validates checks
- * @param clock returns the time of the cluster
+ * @param clock returns the cluster time
  * @param author who requested the operation
  */
 public record OperationContext(
@@ -30,9 +30,9 @@ public record OperationContext(
         String author) {
 
     /**
-     * Applies a change.
+     * Computes a change from the current records and writes it.
      *
-     * @throws RejectedException if it was not written
+     * @throws RejectedException if the change was not written
      */
     void require(Function<RecordSnapshot, Change> change) {
         boolean unused = updates.compute(records -> new Computed<>(true, change.apply(records)));
@@ -42,7 +42,9 @@ public record OperationContext(
         return RegistrySnapshot.of(updates.current());
     }
 
-    /** Returns the input for decisions about actions. */
+    /**
+     * Returns a snapshot of the current actions, nodes and service states, on which decisions about actions are based.
+     */
     ActionsSnapshot actions() {
         return registry().actionsSnapshot(status.get(), clock.get());
     }

@@ -32,16 +32,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Requests actions on services and instances, and changes what the cluster monitors. The methods throw a {@link RejectedException} if that
- * is not possible.
+ * Requests actions on services and instances, and changes what the cluster monitors. The methods throw a {@link
+ * RejectedException} if the operation is not possible.
  *
  * @param context the node that executes the operations
  */
 public record ServiceOperations(OperationContext context) {
 
     /**
-     * Requests an action on each selected service, including the preparation that it needs. Services on which no node can run the action
-     * are skipped, unless that applies to all of them.
+     * Requests an action on each selected service, together with any preparatory actions. A service is skipped if no
+     * node can run the action on it. The request is rejected if all services would be skipped.
      *
      * @return the queued actions
      */
@@ -49,7 +49,8 @@ public record ServiceOperations(OperationContext context) {
         return request(selection, options, (selected, sequences) -> {
             List<String> unable = unable(Level.SERVICES, type, names(selected), sequences);
             requireAble(Level.SERVICES, type, unable, selected.size());
-            if (type == ActionType.PROMOTE) { // only for an early answer: the rule is applied when the action starts
+            // Check the master rules only to fail early. They are enforced when the action starts.
+            if (type == ActionType.PROMOTE) {
                 MasterRules rules = sequences.actions().masterRules();
                 names(selected).stream()
                         .filter(name -> !unable.contains(name))
@@ -74,7 +75,7 @@ public record ServiceOperations(OperationContext context) {
     }
 
     /**
-     * Replaces a master by one of its slaves. Returns the queued actions.
+     * Replaces a master with one of its slaves. Returns the queued actions.
      *
      * @param selection the new master, or a cluster whose first suitable slave becomes the master
      */
@@ -182,9 +183,9 @@ public record ServiceOperations(OperationContext context) {
     }
 
     /**
-     * Adds or replaces a service that is in no node's settings.
+     * Adds or replaces a service that is defined in the store instead of in a node's settings.
      *
-     * @param settings its settings, by the last part of their keys
+     * @param settings the service's settings, keyed by the last segment of the setting name
      */
     public void define(String name, Map<String, String> settings) {
         try {
@@ -192,13 +193,16 @@ public record ServiceOperations(OperationContext context) {
         } catch (IllegalArgumentException e) {
             throw new RejectedException(String.valueOf(e.getMessage()));
         }
-        Map<String, String> stored = new TreeMap<>(); // under the names that all versions know
+        Map<String, String> stored = new TreeMap<>(); // use the old setting names, which all versions understand
         settings.forEach((part, text) -> stored.put(FormerNames.formerPart(part), text));
         context.require(records -> new Change(
                 new KvWrite.Set(ServiceRecords.DEFINITIONS.key(name), ServiceRecords.DEFINITIONS.write(stored), 0)));
     }
 
-    /** Deletes a service that is in no node's settings, with its stored role and maintenance. */
+    /**
+     * Deletes a service that is defined in the store instead of in a node's settings. Also deletes its stored role and
+     * maintenance window.
+     */
     public void delete(String name) {
         String key = Level.SERVICES.key(name);
         context.require(records -> {
@@ -213,13 +217,15 @@ public record ServiceOperations(OperationContext context) {
                             context.status().get(), context.clock().get())
                     .masterRules()
                     .isMaster(key);
-            if (isMaster && (revision != 0 || !registry.isMonitorable(key))) { // other states are deleted automatically
+            // Delete a master's state record here. The records of other services are deleted automatically.
+            if (isMaster && (revision != 0 || !registry.isMonitorable(key))) {
                 writes.add(ServiceRecords.STATES.deleteAt(registry.stateRevision(key), key));
                 registry.state(key)
                         .flatMap(record -> ServiceEvents.removed(key, record))
                         .ifPresent(events::add);
             }
-            // Only the settings of a node can have commands, and such a service remains.
+            // Keep the desired state if any node has commands for the service. Commands come only from a node's
+            // settings, so such a service continues to exist.
             boolean hasCommands = registry.allProbers().stream()
                     .anyMatch(prober ->
                             !prober.actions().getOrDefault(key, List.of()).isEmpty());
@@ -236,7 +242,8 @@ public record ServiceOperations(OperationContext context) {
     }
 
     /**
-     * Returns the change that puts a resource into maintenance, or ends its maintenance if there is no window.
+     * Returns the change that puts a resource into maintenance, or takes it out of maintenance if {@code window} is
+     * empty.
      *
      * @param key the key of a service, an instance or a check
      */

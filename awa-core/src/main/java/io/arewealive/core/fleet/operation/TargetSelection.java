@@ -10,10 +10,11 @@ import java.util.Optional;
 /**
  * Selects the services or instances that a command applies to.
  *
- * @param group a name, a cluster of services, a host, {@code local} for the host of the node that executes the command, or {@code all}
+ * @param group a name, a cluster of services, a host, {@code local} for the host of the node that executes the command,
+ *     or {@code all}
  * @param type a kind or a mode, or {@code all}
  * @param localHost the host of the node that executes the command
- * @param localNode its name
+ * @param localNode the name of that node
  */
 public record TargetSelection(String group, String type, String localHost, String localNode) {
 
@@ -22,7 +23,7 @@ public record TargetSelection(String group, String type, String localHost, Strin
 
     private static final String LOCAL = "local";
 
-    /** Creates a selection for the node that has this view of the cluster. */
+    /** Creates a selection in which {@code local} refers to the node that reported the given status. */
     public static TargetSelection of(String group, String type, ClusterStatus status) {
         return new TargetSelection(
                 group,
@@ -61,7 +62,7 @@ public record TargetSelection(String group, String type, String localHost, Strin
         return type.equals(ALL) || type.equals(kind) || type.equals(mode);
     }
 
-    /** Returns a description for the end of a message. */
+    /** Describes this selection for error messages, such as {@code "web" and "http"}. */
     public String text() {
         return "\"" + group + "\"" + (type.equals(ALL) ? "" : " and \"" + type + "\"");
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link Background} whose threads end while it is idle. Thread-safe. */
+/** A {@link Background} whose threads exit when they are idle. Thread-safe. */
 public final class BackgroundThreads implements Background, AutoCloseable {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -17,7 +17,11 @@ public final class BackgroundThreads implements Background, AutoCloseable {
     private final ElasticExecutor workers;
     private final ScheduledThreadPoolExecutor timer;
 
-    /** @param most how many tasks may run at once; further ones are rejected */
+    /**
+     * Creates the executor.
+     *
+     * @param most the maximum number of concurrent tasks; further tasks are rejected
+     */
     public BackgroundThreads(Threads threads, String name, int most) {
         this.threads = threads;
         this.name = name;

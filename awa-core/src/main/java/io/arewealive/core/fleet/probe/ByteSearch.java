@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Searches a stream for a byte sequence, block by block. Keeps the end of each block, so that matches across blocks are found, and skips as
- * many bytes as the last one allows ("Practical fast searching in strings", Horspool, 1980).
+ * Searches a stream for a byte sequence, block by block, with the Horspool algorithm ("Practical fast searching in
+ * strings", Horspool, 1980). The tail of each block is kept, so that matches across block boundaries are found.
  */
 final class ByteSearch {
 

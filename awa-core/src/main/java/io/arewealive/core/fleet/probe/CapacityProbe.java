@@ -28,7 +28,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
     private final String minimum;
     private volatile Optional<ProbeContext> context = Optional.empty();
 
-    /** The free and the total amount, and its unit for messages. */
+    /** The free and total amounts of a resource, and the unit to show in messages. */
     private record Capacity(long free, long total, String unit) {}
 
     /** Measures the free amount. */
@@ -48,7 +48,10 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
         return minimum;
     }
 
-    /** Returns the path to measure. The root file system is always allowed, others only below the directories that may be checked. */
+    /**
+     * Returns the path to measure. The default, the root file system, is always allowed. A configured path must be
+     * inside a directory that checks may access.
+     */
     private static Path place(Optional<Path> path, ProbeContext probeContext) throws IOException {
         if (path.isEmpty()) {
             return Path.of("/");
@@ -98,7 +101,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
                             "stat reported no inode counts: " + run.err().strip());
                 }
                 long total = Long.parseLong(numbers[1]);
-                return total == 0 // file systems that allocate inodes on demand
+                return total == 0 // a file system that allocates inodes on demand reports a total of 0
                         ? new Capacity(1, 1, "inodes of " + path)
                         : new Capacity(Long.parseLong(numbers[0]), total, "inodes of " + path);
             });
@@ -165,7 +168,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
                 return total / PERCENT * percent;
             }
         } catch (NumberFormatException e) {
-            // reported below
+            // Fall through to the exception below.
         }
         throw new IllegalArgumentException(
                 "\"" + minimum + "\" must be a percentage such as 10%, or a size such as 5GiB");

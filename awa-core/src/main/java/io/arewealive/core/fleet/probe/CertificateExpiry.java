@@ -19,11 +19,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks when the certificate of a server and that of its issuer expire. Further certificates of the chain may be unused, such as an old
- * cross-signed root. So may the issuer's, if clients trust a copy of it that is valid for longer.
+ * Checks the expiry dates of a server's certificate and of its issuer's certificate.
  *
- * @param least for how long both must remain valid
- * @param trust the trusted certificates in PEM format; if empty, those of the Java installation
+ * <p>The rest of the chain is ignored, because it may contain unused certificates such as an old cross-signed root. The
+ * issuer's certificate is also ignored if the trust store has a copy that is valid for long enough.
+ *
+ * @param least the minimum remaining validity of both certificates
+ * @param trust the trusted certificates in PEM format; if empty, the default trust store of the Java installation is
+ *     used
  */
 record CertificateExpiry(Duration least, Optional<Path> trust) {
 

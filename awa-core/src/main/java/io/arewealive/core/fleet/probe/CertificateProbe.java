@@ -41,7 +41,7 @@ final class CertificateProbe implements ObservingProbe {
         minValidity = settings.find("certificate").map(Units::duration).orElse(DEFAULT_MIN_VALIDITY);
     }
 
-    /** Creates these probes. */
+    /** Provides the {@code certificate} probe type. */
     public static final class Provider implements ProbeProvider {
         @Override
         public String kind() {
@@ -84,7 +84,10 @@ final class CertificateProbe implements ObservingProbe {
         private X509Certificate[] chain = {};
         private @Nullable SSLSession session;
 
-        /** A server states its signature algorithms only in that request. */
+        /**
+         * Returns true if the server asked for a client certificate. A server sends its supported signature algorithms
+         * only in that request, so their presence reveals it.
+         */
         boolean wasClientCertificateRequested() {
             return session instanceof ExtendedSSLSession begun
                     && begun.getPeerSupportedSignatureAlgorithms().length > 0;

@@ -32,14 +32,21 @@ public final class CommandProbe implements ObservingProbe, ProbeContext.ContextA
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
 
-    /** A Nagios plugin reports this for a timeout or an error, too, so it does not show that the service is gone. */
+    /**
+     * Matches the output of a Nagios plugin with a CRITICAL result. Plugins also report CRITICAL for a timeout or an
+     * error, so this result does not prove that the service has stopped.
+     */
     private static final Pattern PLUGIN_FAILURE = Pattern.compile("([A-Z_]+ CRITICAL|CRITICAL -).*");
 
     private final String name;
     private final Function<Duration, ProgramCall> callFactory;
     private volatile Optional<NodeExec> exec = Optional.empty();
 
-    /** @param command a shell command line */
+    /**
+     * Creates a probe that runs a shell command.
+     *
+     * @param command a shell command line
+     */
     public CommandProbe(String name, String command) {
         this(name, timeout -> ProgramCall.of(List.of("/bin/sh", "-c", command), timeout));
     }
@@ -49,13 +56,16 @@ public final class CommandProbe implements ObservingProbe, ProbeContext.ContextA
         this.callFactory = job;
     }
 
-    /** Creates a probe that runs a call which the node allows. Processes that the program leaves behind are ended. */
+    /**
+     * Creates a probe for a program call that the node's policy has allowed. Any processes that the program leaves
+     * behind are terminated.
+     */
     public static CommandProbe of(String name, ProgramCall job) {
         var ended = new ProgramCall(job.argv(), job.user(), job.directory(), job.environment(), job.timeout(), false);
         return new CommandProbe(name, timeout -> ended);
     }
 
-    /** Creates these probes. */
+    /** Provides the {@code command} probe type. */
     public static final class Provider implements ProbeProvider {
         @Override
         public String kind() {
@@ -83,7 +93,10 @@ public final class CommandProbe implements ObservingProbe, ProbeContext.ContextA
         return observationOf(run(timeout));
     }
 
-    /** Runs the command as the status of a machine, which fails if that is stopped. One that is missing or does not finish tells nothing. */
+    /**
+     * Runs the command as the status command of a machine, where a nonzero exit code means that the machine is stopped.
+     * The state is unknown if the command cannot be run or does not finish.
+     */
     public Finding machineState(Duration timeout) throws InterruptedException {
         Execution run = run(timeout);
         boolean hasAnswered = run.exitCode().orElse(NOT_EXECUTABLE) != NOT_EXECUTABLE
@@ -133,7 +146,7 @@ public final class CommandProbe implements ObservingProbe, ProbeContext.ContextA
         return firstLine(run).orElse("exit code " + code);
     }
 
-    /** Returns the first line, without the performance data that plugins append. */
+    /** Returns the first nonempty line of output, without the performance data that Nagios plugins append. */
     private static Optional<String> firstLine(Execution run) {
         return Stream.of(run.out(), run.err())
                 .flatMap(String::lines)

@@ -114,7 +114,7 @@ final class FileProbe implements HostProbe, ProbeContext.ContextAware {
         }
     }
 
-    /** The state could not be determined, so no repair must run. */
+    /** Returns a finding with an unknown state, which never triggers a repair. */
     private static Finding unknown(String why) {
         return Finding.of(StateCode.UNKNOWN, why);
     }

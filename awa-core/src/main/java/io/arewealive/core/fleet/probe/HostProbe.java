@@ -5,13 +5,16 @@ import io.arewealive.heartbeat.Finding;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A probe of the processes, files or resources on the host of its node. */
+/** A probe that examines the processes, files or resources of the local host. */
 interface HostProbe extends ObservingProbe {
 
     @Override
     Finding look(Instant now, Duration timeout) throws Exception;
 
-    /** Nothing answers such a probe: a file that lacks its text is like a process that does not run. */
+    /**
+     * Converts the finding, and reports a wrong answer as an absent target. No server answers a host probe, so a file
+     * that lacks the expected text is treated like a process that is not running.
+     */
     @Override
     default Observation observe(Instant now, Duration timeout) throws Exception {
         Observation found = Observation.byCode(look(now, timeout));

@@ -50,10 +50,10 @@ final class HttpProbe implements ObservingProbe {
     private static final int MIN_ERROR_STATUS = 400;
     private static final int MIN_SERVER_ERROR_STATUS = 500;
 
-    /** With these, a healthy server refuses this client. */
+    /** The HTTP status codes with which a healthy server refuses this client. */
     private static final Set<Integer> REFUSALS = Set.of(401, 407, 429);
 
-    /** With these, a healthy proxy reports the failure of the server behind it. */
+    /** The HTTP status codes with which a healthy proxy reports that the server behind it has failed. */
     private static final Set<Integer> OF_GATEWAY = Set.of(502, 504);
 
     private static final Duration DEFAULT_MIN_VALIDITY = Duration.ofDays(14);
@@ -88,12 +88,12 @@ final class HttpProbe implements ObservingProbe {
                 return url;
             }
         } catch (URISyntaxException e) {
-            // reported below
+            // Fall through to the exception below.
         }
         throw new IllegalArgumentException("\"" + text + "\" must be http://HOST/… or https://HOST/…");
     }
 
-    /** Creates these probes. */
+    /** Provides the {@code http} probe type. */
     public static final class Provider implements ProbeProvider {
         @Override
         public String kind() {
@@ -115,7 +115,9 @@ final class HttpProbe implements ObservingProbe {
         return address.orElseGet(() -> UrlHost.of(url).orElseThrow().name());
     }
 
-    /** Like a client, this tries the further addresses of a name if one refuses the connection. */
+    /**
+     * Requests the URL. If the connection fails, tries the other addresses of the host name, as a normal client would.
+     */
     @Override
     public Observation observe(Instant now, Duration timeout) throws IOException {
         SSLSocketFactory tls;
@@ -141,7 +143,10 @@ final class HttpProbe implements ObservingProbe {
         throw failure;
     }
 
-    /** The file is read each time, because it may have been renewed. */
+    /**
+     * Returns the socket factory for an HTTPS URL, or null for HTTP. The trust file is read on each call, because it
+     * may have been renewed.
+     */
     private @Nullable SSLSocketFactory tls(Instant now) {
         if (!"https".equals(url.getScheme())) {
             return null;
@@ -165,7 +170,7 @@ final class HttpProbe implements ObservingProbe {
     private List<InetAddress> furtherAddresses() {
         ProxySelector proxies = ProxySelector.getDefault();
         if (address.isEmpty() && proxies != null && !proxies.select(url).equals(List.of(Proxy.NO_PROXY))) {
-            return List.of(); // it was the proxy that failed
+            return List.of(); // the failed connection was to the proxy, so do not try other addresses
         }
         try {
             return Stream.of(InetAddress.getAllByName(host())).skip(1).toList();
@@ -183,7 +188,8 @@ final class HttpProbe implements ObservingProbe {
         try {
             connection.connect();
             Certificate[] certificates = connection instanceof HttpsURLConnection https
-                    ? https.getServerCertificates() // no longer available after a response without a body
+                    // read these first: they are unavailable after a response without a body
+                    ? https.getServerCertificates()
                     : new Certificate[0];
             int status = connection.getResponseCode();
             if (statuses.isEmpty()
@@ -205,7 +211,10 @@ final class HttpProbe implements ObservingProbe {
         }
     }
 
-    /** Only an error of the server suggests that a restart helps. */
+    /**
+     * Returns the repair that an unexpected HTTP status justifies. Only an error in the server itself suggests that a
+     * restart will help.
+     */
     private static Evidence evidenceOf(int status) {
         if (REFUSALS.contains(status)) {
             return Evidence.NONE;
@@ -213,7 +222,10 @@ final class HttpProbe implements ObservingProbe {
         return status >= MIN_SERVER_ERROR_STATUS && !OF_GATEWAY.contains(status) ? Evidence.RESTART : Evidence.ACTION;
     }
 
-    /** Stops at the first match, because an event stream has no end. */
+    /**
+     * Returns true if the response body contains the text. Stops reading at the first match, because an event stream
+     * never ends.
+     */
     private static boolean contains(HttpURLConnection connection, String text) throws IOException {
         var search = new ByteSearch(text.getBytes(UTF_8));
         byte[] some = new byte[ByteSearch.MIN_BLOCK_SIZE];
@@ -229,7 +241,7 @@ final class HttpProbe implements ObservingProbe {
                 if (search.isFound()) {
                     return true;
                 }
-                if (Thread.currentThread().isInterrupted()) { // the timeout of the probe
+                if (Thread.currentThread().isInterrupted()) { // the probe has timed out
                     throw new SocketTimeoutException(
                             "the response is still incomplete, and does not contain \"" + text + "\" yet");
                 }

@@ -12,15 +12,22 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Requests a URL from another address than the first one of its host. The request and the TLS handshake still name the host of the URL. */
+/**
+ * Opens a URL at a specific IP address, instead of the first address of the URL's host. The request and the TLS
+ * handshake still use the host name from the URL.
+ */
 final class HttpRoute {
 
     private HttpRoute() {}
 
-    /** Without TLS, the request has the form of one to a proxy, which servers must accept, too (RFC 9112, section 3.2.2). */
+    /**
+     * Opens a connection for the URL to the given address. Without TLS, the address is treated as an HTTP proxy, so the
+     * request uses the absolute form, which all servers must accept (RFC 9112, section 3.2.2).
+     */
     static HttpURLConnection open(URL url, InetAddress host, @Nullable SSLSocketFactory tls) throws IOException {
         InetAddress withoutName =
-                InetAddress.getByName(host.getHostAddress()); // the connection would resolve a name again
+                // drop the host name, or the connection would resolve it again
+                InetAddress.getByName(host.getHostAddress());
         var address = new InetSocketAddress(withoutName, url.getPort() < 0 ? url.getDefaultPort() : url.getPort());
         if (tls == null) {
             return (HttpURLConnection) url.openConnection(new Proxy(Proxy.Type.HTTP, address));
@@ -30,7 +37,10 @@ final class HttpRoute {
         return connection;
     }
 
-    /** The connection asks for a plain socket, connects it, and then asks for TLS on top of it. */
+    /**
+     * A socket factory that connects to a fixed address. It works because {@code HttpsURLConnection} first asks for a
+     * plain socket, then connects it, and then asks for a TLS socket on top of it.
+     */
     private static final class Redirecting extends SSLSocketFactory {
         private final SSLSocketFactory tls;
         private final InetSocketAddress address;

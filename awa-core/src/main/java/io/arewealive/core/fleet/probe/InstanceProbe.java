@@ -6,7 +6,10 @@ import io.arewealive.heartbeat.StateCode;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Probes an instance. It counts as running when its provider reports that and it can be reached; until both are true it is pending. */
+/**
+ * Probes an instance. The instance counts as running when its provider reports it as running and it is reachable. While
+ * it is reported as running but is not reachable, it is pending.
+ */
 public final class InstanceProbe implements Probe {
 
     private final Probe provider;
@@ -16,7 +19,7 @@ public final class InstanceProbe implements Probe {
      * Creates a probe.
      *
      * @param provider reports whether the instance should be running
-     * @param reach determines whether it can be reached
+     * @param reach determines whether the instance is reachable
      */
     public InstanceProbe(Probe provider, Probe reach) {
         this.provider = provider;
@@ -34,7 +37,7 @@ public final class InstanceProbe implements Probe {
         if (said.code() != StateCode.RUNNING) {
             return said;
         }
-        Finding reached = reach.look(now, timeout); // an exception means that it is pending, too
+        Finding reached = reach.look(now, timeout); // an exception also results in the pending state
         return reached.code() == StateCode.RUNNING
                 ? reached
                 : Finding.of(

@@ -9,13 +9,16 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Says what an exception of a JDBC driver means, as far as the exception alone can tell. */
+/** Classifies the exceptions of JDBC drivers, as far as possible from the exception alone. */
 final class JdbcErrors {
 
     /** The SQL states with which drivers report that no server has answered. */
     private static final Set<String> NO_ANSWER = Set.of("08000", "08001", "08003", "08006", "08S01", "HYT00");
 
-    /** The error of MySQL and MariaDB for too many connections. It comes before the handshake, and so without an SQL state. */
+    /**
+     * The MySQL and MariaDB error code for too many connections. This error is sent before the handshake, so it has no
+     * SQL state.
+     */
     private static final int TOO_MANY_CONNECTIONS = 1040;
 
     /** The SQL states for a syntax error, and for a missing permission, table, catalog or schema. */
@@ -32,12 +35,15 @@ final class JdbcErrors {
 
     private static final int SQL_SERVER_LOCK_TIMEOUT = 1222;
 
-    /** The classes of the SQL standard, and those for the resources, internal errors and raised errors of PostgreSQL and Db2. */
+    /**
+     * Matches the SQL state classes with a known meaning: the standard classes, and the PostgreSQL and Db2 classes for
+     * resource errors, internal errors and errors raised by procedures.
+     */
     private static final Pattern KNOWN_CLASS = Pattern.compile("([0-5A-H].|P0|XX)...");
 
     private JdbcErrors() {}
 
-    /** Returns whether a statement was ended because it took too long or collided with another one. */
+    /** Returns true if a statement was aborted because it timed out or conflicted with another transaction. */
     static boolean isTimeoutOrConflict(SQLException e) {
         return e instanceof SQLTimeoutException
                 || e instanceof SQLTransactionRollbackException
@@ -48,18 +54,24 @@ final class JdbcErrors {
                 || ProbeCalls.isCausedBy(e, SocketTimeoutException.class);
     }
 
-    /** Returns whether the server has rejected the statement for a reason that no restart changes. */
+    /** Returns true if the server rejected the statement itself, for a reason that a restart would not fix. */
     static boolean isOfStatement(SQLException e) {
         return e instanceof SQLSyntaxErrorException
                 || OF_STATEMENT.matcher(state(e)).matches();
     }
 
-    /** Returns whether the SQL state says what kind of error it is. SQLite has no states, and SQL Server has states such as S0001 for most errors. */
+    /**
+     * Returns true if the SQL state identifies the kind of error. That is not so for SQLite, which has no SQL states,
+     * or for SQL Server, which reports states such as S0001 for most errors.
+     */
     static boolean hasKnownClass(SQLException e) {
         return KNOWN_CLASS.matcher(state(e)).matches();
     }
 
-    /** A server that refuses a login, has too many clients, or recovers, is running. */
+    /**
+     * Returns true if the server itself refused the connection, which proves that it is running. Examples are a
+     * rejected login, too many clients, and a recovery in progress.
+     */
     static boolean isRefusalOfServer(SQLException e) {
         String state = e.getSQLState();
         return e.getErrorCode() == TOO_MANY_CONNECTIONS

@@ -34,15 +34,24 @@ import java.util.stream.Stream;
 /** Connects to a database with a JDBC driver on the class path, and executes a statement. */
 final class JdbcProbe implements ObservingProbe {
 
-    /** No query works on every database. HSQLDB, Derby and Db2 need the second one, and Oracle before 23 needs the third. */
+    /**
+     * The default queries, tried in order because no single query works on every database. HSQLDB, Derby and Db2 need
+     * the second query, and Oracle before version 23 needs the third.
+     */
     private static final List<String> DEFAULT_QUERIES = List.of("SELECT 1", "VALUES 1", "SELECT 1 FROM DUAL");
 
     private static final String SQL_SERVER_PORT = "1433";
 
-    /** Below the connect timeout of the operating system, which Java reports with the same exception as a refusal. */
+    /**
+     * The maximum connect timeout for testing whether a port is closed. It must be shorter than the operating system's
+     * connect timeout, because Java reports that timeout with the same exception as a refused connection.
+     */
     private static final int MAX_CONNECT_MILLIS = 10_000;
 
-    /** A restart would abort whatever holds the lock, such as a schema migration. */
+    /**
+     * The result for a query that timed out or was canceled after a successful login. It justifies no restart, because
+     * a restart would abort whatever holds the blocking lock, such as a schema migration.
+     */
     private static final Observation SLOW_QUERY = Observation.of(
             StateCode.STATEMENT_FAILED,
             ProbeCalls.NO_RESTART + "the login succeeded, but the query timed out or was canceled; look for locks",
@@ -55,7 +64,10 @@ final class JdbcProbe implements ObservingProbe {
     private final Driver driver;
     private volatile boolean hasLoggedIn;
 
-    /** The query that is tried first, so that a rejected one does not fill the log of the server. */
+    /**
+     * The query to try first: the last query that the server accepted. Remembering it keeps rejected queries from
+     * filling the server's log.
+     */
     private volatile String accepted;
 
     private JdbcProbe(PartSettings settings) {
@@ -76,7 +88,7 @@ final class JdbcProbe implements ObservingProbe {
         }
     }
 
-    /** Creates these probes. */
+    /** Provides the {@code jdbc} probe type. */
     public static final class Provider implements ProbeProvider {
         @Override
         public String kind() {
@@ -88,7 +100,10 @@ final class JdbcProbe implements ObservingProbe {
             return new JdbcProbe(settings);
         }
 
-        /** Some drivers create files that the URL names. */
+        /**
+         * Returns true, which restricts this probe to a node's own configuration, because some drivers create the files
+         * that the URL names.
+         */
         @Override
         public boolean isOfOneNode() {
             return true;
@@ -150,7 +165,8 @@ final class JdbcProbe implements ObservingProbe {
                 return Observation.HEALTHY;
             }
         }
-        // A server that needs another default query is restarted only if it does not answer.
+        // A failed fallback query does not justify a restart: a server that needs another default query is restarted
+        // only if it does not respond.
         boolean needsRestart = !isRejected
                 && first.equals(queries.get(0))
                 && (JdbcErrors.hasKnownClass(e) || !isValid(connection, seconds));
@@ -179,7 +195,11 @@ final class JdbcProbe implements ObservingProbe {
         }
     }
 
-    /** SQL Server's driver reports a refused connection and an unknown host with the same state, without a cause, and in the user's language. */
+    /**
+     * Returns true if every address of the server refuses a direct TCP connection. This test is needed because SQL
+     * Server's driver reports a refused connection and an unknown host with the same SQL state, without a cause, and
+     * with a localized message.
+     */
     private boolean isPortClosed(Duration timeout) {
         try {
             List<InetSocketAddress> addresses = serverAddresses();
@@ -198,7 +218,10 @@ final class JdbcProbe implements ObservingProbe {
         }
     }
 
-    /** Returns the addresses if the driver states them under the standard names of JDBC. A named instance or a socket factory may use others. */
+    /**
+     * Returns the server's addresses, if the driver reports the host and port under the standard JDBC property names.
+     * The list is empty if a named instance or a socket factory may connect to a different address.
+     */
     private List<InetSocketAddress> serverAddresses() throws SQLException, UnknownHostException {
         Map<String, String> properties = new HashMap<>();
         for (DriverPropertyInfo each : driver.getPropertyInfo(url, login)) {

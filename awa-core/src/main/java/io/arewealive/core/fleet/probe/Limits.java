@@ -5,7 +5,10 @@ import io.arewealive.part.PartSettings;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the limit of a probe. Checks and stored services keep the names with which they were written, so each name has a former one. */
+/**
+ * Reads the {@code min} or {@code max} limit of a probe. The old names, {@code least} and {@code most}, are also
+ * accepted, because stored checks and services keep the names with which they were written.
+ */
 final class Limits {
 
     private Limits() {}

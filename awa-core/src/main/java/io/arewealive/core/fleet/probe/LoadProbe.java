@@ -32,7 +32,11 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
     private final Function<ProbeContext, Optional<String>> source;
     private volatile Optional<ProbeContext> context = Optional.empty();
 
-    /** @param source returns a message if the limit is exceeded */
+    /**
+     * Creates a probe.
+     *
+     * @param source returns a message if the limit is exceeded
+     */
     private LoadProbe(Function<ProbeContext, Optional<String>> source) {
         this.source = source;
     }
@@ -40,11 +44,11 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
     private static double number(String text) {
         try {
             double number = Double.parseDouble(text);
-            if (number >= 0 && number <= MAX_LOAD) { // false for NaN
+            if (number >= 0 && number <= MAX_LOAD) { // this also rejects NaN
                 return number;
             }
         } catch (NumberFormatException e) {
-            // reported below
+            // Fall through to the exception below.
         }
         throw new IllegalArgumentException("\"" + text + "\" must be a number such as 2 or 0.5");
     }
@@ -67,7 +71,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
         public Probe create(PartSettings settings) {
             double max = Limits.find(settings, "max", LoadProbe::number).orElse(2.0);
             return new LoadProbe(house -> {
-                if (OperatingSystem.isWindows()) { // which has no load average
+                if (OperatingSystem.isWindows()) { // Windows has no load average
                     throw new UnsupportedOperationException(OperatingSystem.needsLinux("load probes"));
                 }
                 var machine = ManagementFactory.getOperatingSystemMXBean();
@@ -82,7 +86,8 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
     }
 
     /**
-     * The CPU cores of the host. The load average covers the whole host, but a JVM in a container reports only the cores assigned to it.
+     * Counts the CPU cores of the host. The JVM's count is not sufficient: the load average covers the whole host, but
+     * a JVM in a container reports only the cores assigned to it.
      */
     static final class Cores {
 
@@ -93,8 +98,9 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
         /**
          * Returns the number of cores.
          *
-         * @param online the file in which Linux lists them, such as {@code 0-3,6}
-         * @param own the number reported by the JVM; returned if the file cannot be read, and the minimum otherwise
+         * @param online the file in which Linux lists the online cores, such as {@code 0-3,6}
+         * @param own the core count that the JVM reports, which is the lower bound of the result and the fallback if
+         *     the file cannot be read
          */
         static int of(Path online, int own) {
             String text;
@@ -113,7 +119,7 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
         }
     }
 
-    /** Checks the offset of the clock from those of the other nodes. */
+    /** Checks how far this node's clock deviates from the clocks of the other nodes. */
     public static final class Clock implements ProbeProvider {
         @Override
         public String kind() {
@@ -145,7 +151,11 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
             return offsets.isEmpty() ? 0 : median(offsets);
         }
 
-        /** Between two middle values, this node's own clock decides. Otherwise one wrong clock of three would fail the two correct ones. */
+        /**
+         * Returns the median of the clock offsets. For an even count, returns the value between the two middle offsets
+         * that is closest to zero, so this node's own clock breaks the tie. Otherwise, one wrong clock in a three-node
+         * cluster would fail the check on the two correct nodes.
+         */
         static double median(List<Double> sorted) {
             return Math.min(Math.max(0, sorted.get((sorted.size() - 1) / 2)), sorted.get(sorted.size() / 2));
         }

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A probe of AWA that states more than a {@link Finding} can. */
+/** An internal probe that returns an {@link Observation}, which carries more information than a {@link Finding}. */
 public interface ObservingProbe extends Probe {
 
-    /** The same as {@link #look}, with the typed result. */
+    /** Probes the target like {@link #look}, but returns the more detailed {@link Observation}. */
     Observation observe(Instant now, Duration timeout) throws Exception;
 
     /** Returns whether the result describes the host of the node that runs the probe. */
@@ -18,7 +18,10 @@ public interface ObservingProbe extends Probe {
         return false;
     }
 
-    /** Returns what the latest call has found out so far, for use if it exceeds its time limit; empty if the target has not responded. */
+    /**
+     * Returns the partial result of the latest call, which is used if the call times out; empty if the target has not
+     * responded.
+     */
     default Optional<Observation> partialResult() {
         return Optional.empty();
     }

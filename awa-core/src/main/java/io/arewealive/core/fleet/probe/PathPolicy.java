@@ -13,8 +13,8 @@ import java.util.Optional;
  * The result of resolving a path for a caller who may access only some directories.
  *
  * @param real the path without symbolic links; empty if it does not exist or the caller may not access it
- * @param root the allowed directory that contains it, without symbolic links; empty if {@code real} is
- * @param missing whether the path does not exist and the caller may know that
+ * @param root the allowed directory that contains the path, without symbolic links; empty if {@code real} is empty
+ * @param missing whether the path does not exist and the caller is allowed to know that
  * @param problem why {@code real} is empty
  */
 record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, String problem) {
@@ -23,15 +23,23 @@ record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, Str
         this(Optional.empty(), Optional.empty(), missing, problem);
     }
 
-    /** @throws IllegalArgumentException if the text is not an absolute path */
+    /**
+     * Parses and normalizes an absolute path.
+     *
+     * @throws IllegalArgumentException if the text is not an absolute path
+     */
     static Path requireAbsolute(String text) {
         if (!text.startsWith("/") && !Path.of(text).isAbsolute()) {
             throw new IllegalArgumentException("\"" + text + "\" must be an absolute path, such as /etc/hosts");
         }
-        return Path.of(text).toAbsolutePath().normalize(); // adds the current drive on Windows
+        return Path.of(text).toAbsolutePath().normalize(); // toAbsolutePath() adds the current drive on Windows
     }
 
-    /** @param roots the directories that the caller may access */
+    /**
+     * Resolves a path, and checks that it is inside an allowed directory.
+     *
+     * @param roots the directories that the caller may access
+     */
     static PathPolicy find(Path path, List<Path> roots) throws IOException {
         if (roots.stream().noneMatch(path::startsWith)) {
             return outside(path);
@@ -60,8 +68,8 @@ record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, Str
     }
 
     /**
-     * Returns whether the deepest existing parent directory is below an allowed one. Otherwise links could reveal which files are missing
-     * elsewhere.
+     * Returns true if the deepest existing ancestor of a missing path is inside an allowed directory. Without this
+     * test, a symbolic link could reveal which files are missing outside the allowed directories.
      */
     private static boolean isMissingInside(Path path, List<Path> roots) throws IOException {
         Path last = path;
@@ -70,7 +78,7 @@ record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, Str
         }
         Path there = last;
         if (roots.stream().anyMatch(root -> root.startsWith(there))) {
-            return true; // the root itself is missing
+            return true; // the allowed directory itself is missing
         }
         try {
             return rootOf(last.toRealPath(), roots).isPresent();

@@ -25,10 +25,16 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Calls probes, which may be faulty code of an application, so that the result can always be processed and stored. */
+/**
+ * Calls probes defensively. A probe may be faulty application code, so every outcome is converted into a result that
+ * can be processed and stored.
+ */
 public final class ProbeCalls {
 
-    /** Begins the detail of a failure that a restart would not end. Nodes of earlier versions rely on these words. */
+    /**
+     * The prefix of the detail text for a failure that a restart would not fix. Do not change it: nodes of earlier
+     * versions rely on this text.
+     */
     static final String NO_RESTART = "it needs no restart: ";
 
     private static final int MAX_DETAIL_LENGTH = 4 << 10;
@@ -63,14 +69,17 @@ public final class ProbeCalls {
                 new Finding(finding.code(), Objects.requireNonNullElse(finding.detail(), Optional.empty())));
     }
 
-    /** Returns the result of a probe that has exceeded its time. */
+    /** Returns the result for a probe that has timed out. */
     public static Observation timedOut(Probe probe, Duration timeout) {
         Optional<Observation> partial = probe instanceof ObservingProbe own ? own.partialResult() : Optional.empty();
         return partial.orElseGet(() ->
                 noResponse(probe, "no answer within " + Units.format(timeout), Presence.SILENT, Evidence.RESTART));
     }
 
-    /** Only a broken connection suggests a restart. That would mend neither a name, a route or a certificate, nor a fault of the probe. */
+    /**
+     * Converts an exception from a probe into a result. Only a refused or broken connection justifies a restart,
+     * because a restart would not fix a host name, a route, a certificate or a bug in the probe.
+     */
     private static Observation failed(Probe probe, Throwable e) {
         if (isCausedBy(e, ConnectException.class)) {
             return noResponse(probe, reason(e), Presence.REFUSED, Evidence.RESTART);
@@ -94,10 +103,10 @@ public final class ProbeCalls {
                 .anyMatch(type::isInstance);
     }
 
-    /** Returns the message of an exception in one line for people. */
+    /** Returns a short, one-line description of an exception. */
     static String reason(Throwable e) {
         if (e instanceof UnknownHostException && !String.valueOf(e.getMessage()).contains(" ")) {
-            return "the name " + e.getMessage() + " is not known"; // the message of Java is only the name
+            return "the name " + e.getMessage() + " is not known"; // Java's own message is just the host name
         }
         String message = FailureText.of(e);
         return shortened(message.lines().findFirst().orElse(message).strip(), MAX_MESSAGE_LENGTH);
@@ -107,7 +116,10 @@ public final class ProbeCalls {
         return text.length() > length ? text.substring(0, length) + "…" : text;
     }
 
-    /** Returns the state of a service that does not respond; the default if the probe cannot name it. */
+    /**
+     * Returns the state that the probe uses for an unresponsive service, or the default state if the probe returns null
+     * or throws.
+     */
     private static StateCode silent(Probe probe) {
         try {
             return Objects.requireNonNullElse(probe.silent(), StateCode.SILENT);

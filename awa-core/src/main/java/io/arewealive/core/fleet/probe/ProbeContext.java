@@ -24,7 +24,6 @@ public record ProbeContext(NodeExec exec, AccessibleFiles files, Supplier<Cluste
      */
     public record AccessibleFiles(List<Path> roots, long maxBytes) {
 
-        /** Copies the list. */
         public AccessibleFiles {
             roots = List.copyOf(roots);
         }

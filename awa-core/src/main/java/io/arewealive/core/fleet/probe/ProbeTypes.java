@@ -13,7 +13,10 @@ public final class ProbeTypes {
     private final Map<String, ProbeProvider> added = new ConcurrentHashMap<>();
     private volatile Map<String, ProbeProvider> found = Map.of();
 
-    /** Returns all providers. The class path is searched on the first call, because that would delay the start. */
+    /**
+     * Returns all providers. The class path is searched on the first call, because searching earlier would delay
+     * startup.
+     */
     public Map<String, ProbeProvider> all() {
         if (found.isEmpty()) {
             found = Map.copyOf(ServiceSettings.probeProviders());

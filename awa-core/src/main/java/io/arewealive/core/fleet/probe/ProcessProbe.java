@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class ProcessProbe implements HostProbe {
 
     private static final Path PROC = Path.of("/proc");
-    private static final int MAX_FIRST_LINE_LENGTH = 256; // as the kernel reads it
+    private static final int MAX_FIRST_LINE_LENGTH = 256; // the kernel's limit for a shebang line
 
     private final Optional<String> program;
     private final Optional<String> text;
@@ -32,7 +32,7 @@ final class ProcessProbe implements HostProbe {
         this.text = text;
     }
 
-    /** Finds a program by its path or name. */
+    /** Provides the {@code process} probe type, which finds a program by its path or name. */
     public static final class Provider implements ProbeProvider {
         @Override
         public String kind() {
@@ -45,7 +45,7 @@ final class ProcessProbe implements HostProbe {
         }
     }
 
-    /** Finds a program like {@code process_running} of gossipcheck. */
+    /** Provides the {@code process_running} probe type, which works like the gossipcheck check of the same name. */
     public static final class Running implements ProbeProvider {
         @Override
         public String kind() {
@@ -115,12 +115,18 @@ final class ProcessProbe implements HostProbe {
                 || hasTitle(process, line, program);
     }
 
-    /** Linux marks the executable of a process when an update has replaced the file. RPM renames it first. */
+    /**
+     * Returns the original path of an executable that an update has replaced. Removes the " (deleted)" marker that
+     * Linux appends, and the suffix that RPM adds when it renames the old file.
+     */
     private static String formerPath(String executable) {
         return executable.replaceFirst("(;\\p{XDigit}+)? \\(deleted\\)$", "");
     }
 
-    /** The executable of another user's process is hidden, and a title such as "nginx: master process" lacks the directory. */
+    /**
+     * Returns true if the process title, such as "nginx: master process", starts with the program's file name. The
+     * title has no directory, so it is used only if the executable is hidden, as it is for another user's process.
+     */
     private static boolean hasTitle(ProcessHandle process, String line, String program) {
         return line.startsWith(program.substring(program.lastIndexOf('/') + 1) + ": ")
                 && !Files.exists(PROC.resolve(process.pid() + "/exe"));
@@ -132,7 +138,10 @@ final class ProcessProbe implements HostProbe {
                 || (!program.contains("/") && command.endsWith("/" + program));
     }
 
-    /** A script runs as its interpreter, with the script as the first argument or after one option. */
+    /**
+     * Returns true if the process runs the program as a script. Such a process appears as the interpreter, with the
+     * script as the first argument or after one option.
+     */
     private static boolean isScript(ProcessHandle process, String program, String real) {
         return Stream.of(process.info().arguments().orElseGet(() -> new String[0]))
                 .limit(2)
@@ -161,7 +170,7 @@ final class ProcessProbe implements HostProbe {
             return firstLine(PROC.resolve(process.pid() + "/cwd").resolve(script))
                     .matches("#!.*\\b" + Pattern.quote(interpreter) + "\\b.*");
         } catch (IOException | InvalidPathException e) {
-            return false; // the process has ended, or belongs to another user
+            return false; // the process has exited, or belongs to another user
         }
     }
 
@@ -174,14 +183,17 @@ final class ProcessProbe implements HostProbe {
         }
     }
 
-    /** Returns whether /proc hides the processes of other users. Process 1 belongs to root and always exists. */
+    /**
+     * Returns true if /proc hides the processes of other users. The test uses process 1, which always exists and
+     * belongs to root.
+     */
     static boolean hidesOthers(Path proc) {
         return Files.exists(proc.resolve("self")) && !Files.isReadable(proc.resolve("1/cmdline"));
     }
 
     /**
-     * Returns the name by which a process describes itself, because only its own user can see its executable. Some append a colon: {@code
-     * nginx: worker process}.
+     * Returns the first word of a command line, without a trailing colon as in {@code nginx: worker process}. This word
+     * identifies another user's process, whose executable is hidden.
      */
     private static String first(String line) {
         String word = line.split(" ", 2)[0];

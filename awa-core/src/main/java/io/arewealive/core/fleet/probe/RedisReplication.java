@@ -12,7 +12,10 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 
-/** Reads the replication state of a Redis server with {@code INFO replication}. It is unknown if the server refuses that. */
+/**
+ * Reads the replication state of a Redis server with {@code INFO replication}. The state is unknown if the server
+ * refuses the command.
+ */
 public final class RedisReplication implements ReplicationProbe.Source {
 
     private static final int MAX_BYTES = 64 << 10;
@@ -29,7 +32,7 @@ public final class RedisReplication implements ReplicationProbe.Source {
                         .map(user -> encode("AUTH", user, password))
                         .orElseGet(() -> encode("AUTH", password)))
                 .orElse("");
-        // After QUIT the server closes the connection, which marks the end of its responses.
+        // Append QUIT, so that the server closes the connection and thereby marks the end of its responses.
         this.request = (login + encode("INFO", "replication") + encode("QUIT")).getBytes(UTF_8);
     }
 
@@ -57,7 +60,7 @@ public final class RedisReplication implements ReplicationProbe.Source {
                         .lines()
                         .toList());
             } catch (ConnectException e) {
-                // like a client, try the next address
+                // Try the next address, as a normal client would.
             }
         }
         return Replication.UNKNOWN;

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The directories that systemd has replaced for this process, so that a check would not see those of the host.
+ * Detects the directories that systemd's sandboxing has replaced for this process. In such a directory, a check would
+ * not see the host's files.
  *
  * @param mounts the lines of {@code /proc/self/mountinfo}
  */
@@ -21,7 +22,10 @@ record Sandbox(List<String> mounts) {
                 Files.isReadable(MOUNTS) ? Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1) : List.of());
     }
 
-    /** Returns whether the path is hidden. A private /tmp is on the disk of the host's, so what exists there can be checked. */
+    /**
+     * Returns true if the sandbox hides the path. A path that exists in a private /tmp does not count as hidden,
+     * because the private directory is on the same disk as the host's /tmp.
+     */
     boolean hides(Path path) {
         return mounts.stream()
                 .map(line -> line.split(" ", -1))

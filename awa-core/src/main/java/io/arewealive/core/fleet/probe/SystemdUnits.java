@@ -18,7 +18,7 @@ public record SystemdUnits(List<String> units, NodeExec exec) implements Supplie
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Runs a query on another thread. Any failure gives an unknown state. */
+    /** Queries the unit state on another thread. Any failure results in an unknown state. */
     public static CompletableFuture<UnitState> query(Supplier<UnitState> units, Executor executor) {
         try {
             return CompletableFuture.supplyAsync(units, executor).exceptionally(failure -> new UnitState.Unknown());
@@ -63,14 +63,17 @@ public record SystemdUnits(List<String> units, NodeExec exec) implements Supplie
             } else if (!state.equals("inactive")) {
                 long since = activeSinceNanos(unit);
                 newest = newest == null || since > newest.sinceNanos() ? new UnitState.Active(id, since) : newest;
-            } else if (!property(unit, "Type").equals("oneshot")) { // which is also inactive after it has succeeded
+            } else if (!property(unit, "Type").equals("oneshot")) { // a oneshot unit is also inactive after success
                 otherwise = new UnitState.Down(id);
             }
         }
         return Objects.requireNonNullElse(failed, Objects.requireNonNullElse(newest, otherwise));
     }
 
-    /** On Linux, systemd and {@link System#nanoTime} both use {@code CLOCK_MONOTONIC}. */
+    /**
+     * Returns the time at which the unit became active. The result is comparable with {@link System#nanoTime}, because
+     * on Linux both systemd and the JVM use {@code CLOCK_MONOTONIC}.
+     */
     private static long activeSinceNanos(String unit) {
         String micros = property(unit, "ActiveEnterTimestampMonotonic");
         return micros.matches("\\d{1,15}") ? Long.parseLong(micros) * 1_000 : 0;

@@ -32,7 +32,7 @@ public final class TcpProbe implements ObservingProbe {
     private static final int MAX_QUOTED = 60;
     private static final String PONG = "+PONG";
 
-    /** How Redis and memcached refuse a connection. */
+    /** Matches the messages with which Redis and memcached refuse a connection when they have too many clients. */
     private static final Pattern TOO_MANY_CLIENTS =
             Pattern.compile("-ERR max number of clients|ERROR Too many open connections");
 
@@ -42,7 +42,12 @@ public final class TcpProbe implements ObservingProbe {
     private final List<String> expected;
     private final StateCode silent;
 
-    /** @param expected the response must contain one of these texts; if there are none, a successful connection is sufficient */
+    /**
+     * Creates a probe.
+     *
+     * @param expected the response must contain one of these texts; if there are none, a successful connection is
+     *     sufficient
+     */
     private TcpProbe(String host, int port, Optional<String> send, List<String> expected, StateCode silent) {
         this.host = host;
         this.port = port;
@@ -111,7 +116,7 @@ public final class TcpProbe implements ObservingProbe {
         }
     }
 
-    /** Sends a PING to a Redis server. One that requires a password counts as running, too. */
+    /** Sends a PING to a Redis server. A server that asks for a password also counts as running. */
     public static final class Redis implements ProbeProvider {
         @Override
         public String kind() {
@@ -146,7 +151,7 @@ public final class TcpProbe implements ObservingProbe {
         for (int i = 0; ; i++) {
             try {
                 return probe(new InetSocketAddress(addresses[i], port), Math.toIntExact(timeout.toMillis()));
-            } catch (ConnectException e) { // clients try the next address, too
+            } catch (ConnectException e) { // try the next address, as a normal client would
                 if (i == addresses.length - 1) {
                     throw e;
                 }
@@ -190,11 +195,12 @@ public final class TcpProbe implements ObservingProbe {
                         Presence.ANSWERING,
                         Evidence.NONE);
             } else if (text.startsWith("-") && text.endsWith("\n") && expected.contains(PONG)) {
-                break; // an error of Redis, which keeps the connection open
+                break; // stop reading: Redis keeps the connection open after an error
             }
         }
         String text = received.toString(UTF_8).lines().findFirst().orElse("");
-        boolean isRedisError = expected.contains(PONG) && text.startsWith("-"); // as for a full disk or a lost master
+        // for example, a full disk or a lost master
+        boolean isRedisError = expected.contains(PONG) && text.startsWith("-");
         return Observation.of(
                 StateCode.WRONG_ANSWER,
                 text.isEmpty()

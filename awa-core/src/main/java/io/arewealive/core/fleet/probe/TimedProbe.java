@@ -10,12 +10,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Runs a probe on another thread, with a time limit that holds whatever the probe does. */
+/** Runs a probe on another thread, and enforces a timeout even if the probe hangs. */
 public final class TimedProbe {
 
     private TimedProbe() {}
 
-    /** Starts a probe, and returns its result, which is never an exception. The probe is interrupted when that is complete or cancelled. */
+    /**
+     * Starts a probe, and returns a future for its result. A probe failure never completes the future exceptionally.
+     * The probe is interrupted as soon as the future is completed or canceled.
+     */
     public static CompletableFuture<Observation> start(
             Background background, Probe probe, Instant now, Duration timeout) {
         var result = new CompletableFuture<Observation>();

@@ -16,14 +16,14 @@ import io.arewealive.heartbeat.ActionStatus.ActionState;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The records of actions. */
+/** Defines the record types in which actions are stored. */
 public final class ActionRecords {
 
-    /** An action, by its id. */
+    /** The record type for queued actions, keyed by action id. */
     public static final RecordType<Action> ACTIONS =
             RecordType.in("action/", ActionRecords::write, ActionRecords::read);
 
-    /** The last id that was assigned; a single record with an empty name. */
+    /** The record type for the last assigned action id. There is a single record, with an empty name. */
     public static final RecordType<Long> LAST_ID =
             RecordType.in("actions", (id, fields) -> fields.put("last", id), fields -> fields.number("last"));
 
@@ -34,7 +34,10 @@ public final class ActionRecords {
         return Long.toString(id);
     }
 
-    /** Returns the highest id so far. Records of actions count, too, so that one with a wrong id does not block new ones. */
+    /**
+     * Returns the highest action id so far. The ids of the stored actions are considered too, so that a record with an
+     * unexpectedly high id does not block new actions.
+     */
     public static long lastId(RecordSnapshot records) {
         return records.all(ACTIONS).keySet().stream()
                 .filter(name -> name.matches("[0-9]{1,18}"))

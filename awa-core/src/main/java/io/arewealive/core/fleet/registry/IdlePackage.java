@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Why a package does not run, or need not run. That explains the failure of its services; if it is a problem, the package reports it.
+ * A reason why a failover package is not running, or does not need to run. The reason explains the failure of the
+ * package's services; if it is a problem in itself, the package reports it.
  *
- * @param until when this ends by itself
+ * @param until when the reason expires
  */
 public record IdlePackage(String cause, Instant until) {
 
-    /** Returns the causes that apply to a package, the most telling one first. */
+    /** Returns the reasons why a package is idle, with the most informative reason first. */
     static List<IdlePackage> of(String name, RecordSnapshot records) {
         if (records.find(PackageRecords.DEFINITIONS, name).isEmpty()) {
             return List.of();

@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Collects the facts that may explain the failure of a service, machine or check, and lets {@link Mutes} judge them. */
+/**
+ * Collects the facts that may explain the failure of a service, machine or check. {@link Mutes} then decides whether
+ * those facts suppress the alert.
+ */
 public final class KnownCauses {
 
     private static final Set<Presence> ANSWERS = Set.of(Presence.SERVING, Presence.ANSWERING, Presence.REFUSED);
@@ -35,10 +38,10 @@ public final class KnownCauses {
     private KnownCauses() {}
 
     /**
-     * Returns the first cause that explains the state of a service; empty if it should cause an alert.
+     * Returns the first known cause that explains the state of a target; empty if the state should raise an alert.
      *
-     * @param key of the service, the instance or the check
-     * @param host the host that it runs on
+     * @param key the key of the service, instance or check
+     * @param host the host that the target runs on
      */
     public static Optional<String> findCause(
             String key, String host, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
@@ -46,9 +49,10 @@ public final class KnownCauses {
     }
 
     /**
-     * Returns the cause if a service that was monitored before a reboot has not run since.
+     * Returns a known cause if the service may still be starting: it was monitored before its host rebooted, and has
+     * not been seen running since.
      *
-     * @param lastHealthy when this node last saw it running, or any earlier time
+     * @param lastHealthy when this node last saw the service running, or any earlier time
      */
     public static Optional<String> findStartup(
             String key, Instant lastHealthy, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {
@@ -95,7 +99,10 @@ public final class KnownCauses {
         };
     }
 
-    /** Returns why a target need not run now. */
+    /**
+     * Returns the reason why a target is not expected to run now, such as maintenance, a running action or a requested
+     * stop.
+     */
     private static Optional<String> intent(String key, RegistrySnapshot snapshot, Instant now) {
         DesiredServiceState desired = snapshot.desiredState(key);
         return desired.maintenanceAt(now)
@@ -125,7 +132,7 @@ public final class KnownCauses {
         return snapshot.state(key).map(ServiceRecord::since);
     }
 
-    /** Returns the cause if the check that this one depends on fails on the same node. */
+    /** Returns a known cause if the given check depends on another check that is failing on the same node. */
     private static Optional<String> failedDependencyOf(String key, RegistrySnapshot snapshot) {
         String node = LocalCheck.of(key).node();
         return snapshot.state(key)
@@ -137,7 +144,7 @@ public final class KnownCauses {
                 .map(KnownCauses::failedDependency);
     }
 
-    /** Returns the cause for checks that depend on a failed one. */
+    /** Returns the cause text for checks that depend on the given failed check. */
     public static String failedDependency(String check) {
         return "the check " + check + " fails on the same node";
     }
@@ -151,7 +158,7 @@ public final class KnownCauses {
                 .findFirst();
     }
 
-    /** Returns the cause if the instance that the service runs on is known not to run. */
+    /** Returns a known cause if the instance with the given host is known not to be running. */
     private static Optional<String> instance(String host, RegistrySnapshot snapshot) {
         return snapshot.states().tailMap(Level.INSTANCES.key("")).entrySet().stream()
                 .takeWhile(each -> Level.of(each.getKey()) == Level.INSTANCES)
@@ -180,7 +187,10 @@ public final class KnownCauses {
         return new HostNode(node, OfflineReason.of(node.reason()) == OfflineReason.DID_NOT_RETURN);
     }
 
-    /** Returns whether an online node gets an answer from a service or machine on this host, even a refusal. */
+    /**
+     * Returns true if an online node gets a response from any service or machine on the given host. A refused
+     * connection counts as a response.
+     */
     private static boolean answers(String host, RegistrySnapshot snapshot, ClusterStatus status) {
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE)

@@ -20,12 +20,18 @@ final class ReachabilityProblems {
 
     private static final int MAX_LISTED = 5;
 
-    /** The time for a node that reaches a steady service to take it back. */
+    /**
+     * The extra time that a node gets to take back a service that it can reach again, after the service has become
+     * stable.
+     */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
     private ReachabilityProblems() {}
 
-    /** Returns from when a handover of this service shows a fault of the route. Until then, an outage of the service explains it. */
+    /**
+     * Returns the time from which a node that cannot reach this service is reported as having a network problem. Before
+     * that time, a recent outage of the service explains why the node handed the service over.
+     */
     static Instant shownFrom(ServiceRecord record) {
         return record.steadyFrom().plus(MARGIN);
     }

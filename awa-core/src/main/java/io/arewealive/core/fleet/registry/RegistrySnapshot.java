@@ -32,15 +32,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The records of monitoring at one moment. Immutable.
+ * An immutable snapshot of the monitoring records.
  *
  * @param states the states of services, instances and checks, by key
- * @param desiredStates the states that operators want them to be in, by key
+ * @param desiredStates the states that operators want the resources to be in, by key
  * @param probers the nodes that can monitor something, by their ids
  * @param checks the scheduled checks, by name
  * @param actions the actions that have not been completed, by id
  * @param restarts the automatic restarts of services, by key
- * @param idlePackages why the packages that run services are idle, by the name of the package
+ * @param idlePackages why the failover packages that run services are idle, by package name
  */
 public record RegistrySnapshot(
         SortedMap<String, StoredRecord<ServiceRecord>> states,
@@ -51,7 +51,7 @@ public record RegistrySnapshot(
         SortedMap<String, StoredRecord<RestartRecord>> restarts,
         Map<String, List<IdlePackage>> idlePackages) {
 
-    /** Returns the records of monitoring in this snapshot. */
+    /** Extracts the monitoring records from a snapshot of all records. */
     public static RegistrySnapshot of(RecordSnapshot records) {
         return records.derived(RegistrySnapshot.class, RegistrySnapshot::read);
     }
@@ -61,7 +61,8 @@ public record RegistrySnapshot(
         for (Level level : Level.values()) {
             records.all(ServiceRecords.statesOf(level)).forEach((name, stored) -> {
                 String key = level.key(name);
-                if (level != Level.CHECKS || LocalCheck.isLocalCheck(key)) { // clients can write arbitrary keys there
+                // skip malformed check keys, which clients can write
+                if (level != Level.CHECKS || LocalCheck.isLocalCheck(key)) {
                     states.put(key, stored);
                 }
             });
@@ -98,7 +99,10 @@ public record RegistrySnapshot(
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** Returns false for a check that is no longer scheduled; its states are deleted a moment later. */
+    /**
+     * Returns false if the key belongs to a check that is no longer scheduled on its node, and true for all other keys.
+     * The state of an unscheduled check is deleted a moment later.
+     */
     boolean isScheduledOrNoCheck(String key) {
         return Level.of(key) != Level.CHECKS
                 || Optional.ofNullable(checks.get(LocalCheck.of(key).check()))
@@ -133,7 +137,7 @@ public record RegistrySnapshot(
                 && state(key).filter(ServiceRecord::responds).isPresent();
     }
 
-    /** Returns the package that runs a service, according to any node. */
+    /** Returns the name of the failover package that runs a service, if any node reports one. */
     public Optional<String> packageOf(String key) {
         return idlePackages.isEmpty()
                 ? Optional.empty()
@@ -144,12 +148,14 @@ public record RegistrySnapshot(
                         .findFirst();
     }
 
-    /** Returns the nodes that can monitor something, also those that are away. */
+    /** Returns all nodes that can monitor something, including offline nodes. */
     public List<Prober> allProbers() {
         return probers.values().stream().flatMap(each -> each.record().stream()).toList();
     }
 
-    /** Returns the nodes that can monitor something and are online, as observed by this node, which itself always counts. */
+    /**
+     * Returns the online nodes that can monitor something, as observed by this node. This node always counts as online.
+     */
     public List<Prober> availableProbers(ClusterStatus status) {
         return allProbers().stream()
                 .filter(prober -> isAvailable(prober.node(), status))
@@ -163,7 +169,10 @@ public record RegistrySnapshot(
                 .anyMatch(state -> state == NodeState.ONLINE || id.equals(status.viewerId()));
     }
 
-    /** Returns when the status next changes by time alone; {@link Instant#MAX} if it does not. */
+    /**
+     * Returns the next time at which the status changes without any write, for example when a maintenance window
+     * expires; {@link Instant#MAX} if there is no such time.
+     */
     Instant nextExpiry(Instant now) {
         return Stream.of(
                         desiredStates.values().stream()
@@ -189,7 +198,7 @@ public record RegistrySnapshot(
         return states.containsKey(key) || isMonitorable(key);
     }
 
-    /** Returns whether any node knows a target, even one that is away. */
+    /** Returns true if any node, online or offline, can monitor the target. */
     public boolean isMonitorable(String key) {
         return allProbers().stream().anyMatch(prober -> prober.services().contains(key));
     }
@@ -206,12 +215,15 @@ public record RegistrySnapshot(
         return ServiceRecords.DESIRED_STATES.writeAt(desiredRevision(key), key, desired);
     }
 
-    /** The role that an action has given a service overrides the one in its settings. */
+    /**
+     * Returns the record with the service's current role. A role that an action has assigned overrides the role in the
+     * settings.
+     */
     ServiceRecord withCurrentRole(String key, ServiceRecord record) {
         return desiredState(key).role().map(record::withRole).orElse(record);
     }
 
-    /** Returns the input for decisions about actions. */
+    /** Returns a snapshot of the actions, nodes and service states, on which decisions about actions are based. */
     public ActionsSnapshot actionsSnapshot(ClusterStatus status, Instant now) {
         SortedMap<Long, Action> readable = new TreeMap<>();
         actions.forEach((id, read) -> read.record().ifPresent(action -> readable.put(id, action)));

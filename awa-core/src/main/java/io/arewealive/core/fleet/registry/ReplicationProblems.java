@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reports services whose real role differs from the expected one, and disconnected replicas. AWA takes no action for either. */
+/**
+ * Reports disconnected replicas, and services whose actual role differs from the expected role. AWA only reports these
+ * problems and does not repair them.
+ */
 public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot actions, ClusterStatus status) {
 
     List<Problem> find() {
@@ -62,7 +65,7 @@ public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot acti
                 "find out which service has the current data; switch to it unless its role is master, and demote any other primary");
     }
 
-    /** Returns why an abnormal state is expected now, and raises no alert. */
+    /** Returns a known cause that explains an abnormal replication state. An explained state raises no alert. */
     public Optional<String> findCause(String key, ReplicationRecord found) {
         Optional<String> own = causeOf(key);
         if (own.isPresent() || found.state().contradicts(found.role())) {
@@ -91,7 +94,11 @@ public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot acti
                 && Prober.of(key, actions.available()).isPresent();
     }
 
-    /** Elsewhere another program, such as Redis Sentinel, may change the roles. */
+    /**
+     * Returns true if AWA manages the roles in the service's group, that is, if the role is master or slave and the
+     * group has a promote or demote command. In other groups, another program such as Redis Sentinel may change the
+     * roles.
+     */
     private boolean isRoleManaged(String key, String role) {
         return (role.equals(ServiceInfo.MASTER) || role.equals(ServiceInfo.SLAVE))
                 && (hasRoleCommand(key)

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /** The problems of services, instances, checks and actions, with their remedies. */
 public final class ServiceProblems {
 
-    /** How many problems of one kind are listed. */
+    /** The maximum number of listed problems of one kind. */
     static final int MAX_PROBLEMS = 20;
 
     /** How long the first run of a check may take, including its repair, before a missing result is a problem. */
@@ -42,10 +42,10 @@ public final class ServiceProblems {
     private ServiceProblems() {}
 
     /**
-     * Returns the problems of services, instances, checks and actions. Without a quorum there are none, because that is reported as a
-     * problem of its own.
+     * Returns the problems of services, instances, checks and actions. Without a quorum the list is empty, because the
+     * missing quorum is reported as a separate problem.
      *
-     * @param isAnswering tells from the name of a failing service whether it still answers its probe
+     * @param isAnswering tests whether the failing service with a given name still answers its probe
      */
     public static List<Problem> of(Sections sections, Predicate<String> isAnswering, Instant now, Wording wording) {
         if (!wording.hasQuorum()) {
@@ -84,7 +84,8 @@ public final class ServiceProblems {
                         check.problem(),
                         check.cause(),
                         remedy(check, wording))));
-        problems.sort(Comparator.comparing(Problem::severity).reversed()); // the least severe ones are summarized
+        // Put the most severe problems first, because the end of a long list is summarized.
+        problems.sort(Comparator.comparing(Problem::severity).reversed());
         List<Problem> listed = summarized(problems, wording);
         listed.addAll(severalMasters(sections.of(Section.SERVICES), wording));
         sections.of(Section.ACTIONS).stream()
@@ -94,7 +95,10 @@ public final class ServiceProblems {
         return listed;
     }
 
-    /** A start that is repeated is no cause, and must not hide the failure that the probe has found. */
+    /**
+     * Returns the state by which to rate a problem. If the target is shown as starting without a known cause, the start
+     * is a retry or a repair. The probed failure is then returned, so that the start does not hide it.
+     */
     private static StateCode judged(StateCode shown, Optional<StateCode> probed, Optional<String> cause) {
         return shown == StateCode.STARTING && cause.isEmpty()
                 ? probed.filter(code -> code != StateCode.RUNNING).orElse(shown)
@@ -161,12 +165,16 @@ public final class ServiceProblems {
                 .toList();
     }
 
-    /** Loaded only when it is needed. */
+    /** A holder class, so that the probe providers are loaded only when they are needed. */
     private static final class Probes {
         static final Set<String> KINDS = ServiceSettings.probeProviders().keySet();
     }
 
-    /** Services form a group by chance if they have no cluster, no promote, and the default kind: their probe, or "service" in Java. */
+    /**
+     * Returns true if the services with this kind and cluster are meant to form a group. They share a group only by
+     * chance if they have no cluster name, no promote command, and the default kind. The default kind is the probe
+     * type, or "service" for a service added in Java.
+     */
     private static boolean isIntended(String kind, String cluster, List<ServiceStatus> services) {
         boolean isDefaultKind = kind.equals("service") || Probes.KINDS.contains(kind);
         return !isDefaultKind
@@ -194,7 +202,10 @@ public final class ServiceProblems {
                 remedy);
     }
 
-    /** Failed actions block those that wait for them. */
+    /**
+     * Returns the problem for a failed action. A failed action needs attention because it blocks the actions that wait
+     * for it.
+     */
     private static Problem stuckAction(ActionStatus action, Wording wording) {
         return new Problem(
                 ProblemCode.ACTION_FAILED,

@@ -38,10 +38,12 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The records of monitored services, instances and checks. */
+/** Defines the record types in which monitored services, instances and checks are stored. */
 public final class ServiceRecords {
 
-    /** What operators want of a service, an instance or a check, by its key. */
+    /**
+     * The record type for the state that operators want a service, an instance or a check to be in, by resource key.
+     */
     public static final RecordType<DesiredServiceState> DESIRED_STATES = RecordType.in(
             "wish/",
             (desired, fields) -> fields.put("stopped", desired.stopped())
@@ -59,7 +61,10 @@ public final class ServiceRecords {
                     fields.maintenance(),
                     fields.findText("seenBy").map(by -> new Acknowledgement(by, fields.time("seenSince")))));
 
-    /** The definition of a service that is in no node's settings: its settings, by the last part of their keys. */
+    /**
+     * The record type for services that are defined in the store instead of in a node's settings. A record holds the
+     * service's settings, keyed by the last segment of the setting name.
+     */
     public static final RecordType<Map<String, String>> DEFINITIONS = RecordType.in(
             "plan/",
             (settings, fields) -> fields.putObject("settings", nested -> settings.forEach(nested::put)),
@@ -70,7 +75,7 @@ public final class ServiceRecords {
                 return settings;
             });
 
-    /** A scheduled check, by its name. */
+    /** The record type for scheduled checks, by check name. */
     public static final RecordType<ScheduledCheck> CHECKS = RecordType.in(
             "checks/",
             (check, fields) -> fields.put("type", check.type())
@@ -96,11 +101,11 @@ public final class ServiceRecords {
                     new NodeNames(fields.has("nodes") ? fields.texts("nodes") : List.of()),
                     fields.findText("repairs")));
 
-    /** What a node can monitor, by the id of the node. */
+    /** The record type that lists what each node can monitor, by node id. */
     public static final RecordType<Prober> PROBERS =
             RecordType.in("prober/", ServiceRecords::write, ServiceRecords::prober);
 
-    /** The state of a service, an instance or a check, by its key. */
+    /** The record type for the observed state of a service, an instance or a check, by resource key. */
     public static final RecordType<ServiceRecord> STATES = RecordType.in(
             "",
             (service, fields) -> putReplication(fields, service)
@@ -145,7 +150,7 @@ public final class ServiceRecords {
                     new Ties(fields.flag("hadNode", false), fields.flag("switchable", false), fields.text("port", "")),
                     fields.findObject("replication").map(ServiceRecords::replication)));
 
-    /** The automatic restarts of a service, by its key. */
+    /** The record type for the automatic restarts of a service, by service key. */
     public static final RecordType<RestartRecord> RESTARTS = RecordType.in(
             "restarts/",
             (restarts, fields) -> fields.put("count", restarts.series().count())
@@ -193,7 +198,10 @@ public final class ServiceRecords {
                 : implied(StateCode.find(fields.text("code")).orElse(StateCode.UNKNOWN), fields.findText("problem"));
     }
 
-    /** Returns the presence of a record without that field. Nodes of earlier versions store only a text. */
+    /**
+     * Infers the presence from the state code and the problem text, for a record that has no presence field. Nodes of
+     * earlier versions do not store that field.
+     */
     private static Presence implied(StateCode code, Optional<String> problem) {
         return problem.filter(text -> text.matches("the certificate .*is valid until .*"))
                         .isPresent()
@@ -206,7 +214,7 @@ public final class ServiceRecords {
                 .put("since", prober.since())
                 .put("services", List.copyOf(prober.services()))
                 .put(
-                        "settings", // one for each service, in the same order
+                        "settings", // one fingerprint per entry of "services", in the same order
                         prober.services().stream()
                                 .map(key -> prober.fingerprints().getOrDefault(key, ""))
                                 .toList())
@@ -214,7 +222,7 @@ public final class ServiceRecords {
                 .put("unreachable", List.copyOf(prober.unreachable().orElseGet(TreeSet::new)));
         prober.bindings()
                 .ifPresent(bindings -> fields.put(
-                                "local", // in the same order, too
+                                "local", // one value per entry of "services", in the same order
                                 prober.services().stream()
                                         .map(key -> String.join(
                                                 " ",

@@ -54,7 +54,11 @@ public final class ServiceSection {
 
     private volatile CachedStatus last = NOTHING;
 
-    /** @param wall the current time, which ends maintenance windows */
+    /**
+     * Creates the section.
+     *
+     * @param wall supplies the current time, which decides when maintenance windows expire
+     */
     public ServiceSection(Supplier<Instant> wall) {
         this.wall = wall;
     }
@@ -151,8 +155,8 @@ public final class ServiceSection {
     }
 
     /**
-     * Adds the status of all services, instances, checks and actions, sorted by name and actions by id. The state is unknown if no
-     * available node monitors the resource.
+     * Adds the status of all services, instances and checks, sorted by name, and of all actions, sorted by id. The
+     * state of a resource is unknown if no available node monitors it.
      */
     public Sections addTo(Sections sections, RecordSnapshot records, ClusterStatus status) {
 
@@ -285,7 +289,10 @@ public final class ServiceSection {
                 .toList();
     }
 
-    /** Returns the problems of settings, reachability and flapping that were found when the status was last assembled. */
+    /**
+     * Returns the additional problems that were found when the status was last assembled, such as differing settings,
+     * unreachable services, replication faults and flapping.
+     */
     public List<Problem> differences() {
         return last.differences();
     }
@@ -331,7 +338,10 @@ public final class ServiceSection {
                 record.monitoredSince());
     }
 
-    /** A failure stays muted until the node that probes it has decided otherwise. */
+    /**
+     * Returns a placeholder cause for a failure that is stored as suppressed, although its known cause no longer
+     * applies. The failure stays muted until the monitoring node updates the record.
+     */
     private static Optional<String> remainingCause(
             String key, ServiceRecord record, RegistrySnapshot page, ClusterStatus status, Instant now) {
         if (!record.suppressed() || record.flapping()) {
@@ -341,7 +351,11 @@ public final class ServiceSection {
                 .orElse("its known cause has ended, and it has not been probed since"));
     }
 
-    /** The state became unknown with the loss of the check's node, or of the last node that could monitor it or form a quorum. */
+    /**
+     * Returns the time since which the state has been unknown. For a check, that is when its node went offline. For
+     * other resources, or without a quorum, it is when the last node went offline. The result is never earlier than the
+     * stored state.
+     */
     private static Instant unknownSince(String key, ServiceRecord record, ClusterStatus status) {
         boolean isOfOneNode = status.quorum() && Level.of(key) == Level.CHECKS;
         return status.nodes().stream()
@@ -360,8 +374,8 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns the state that replaces the probed one: that of a running action, delayed while a start waits for the instance, or stopped if
-     * an action stopped it.
+     * Returns the state to show instead of the probed state, if any. That is the state of a running action, "delayed"
+     * while a start waits for the instance, or "stopped" if an action has stopped the resource.
      */
     private static Optional<StateCode> overridingState(
             String key, ServiceRecord record, RegistrySnapshot page, ActionsSnapshot actions) {

@@ -11,7 +11,10 @@ import io.arewealive.status.Severity;
 import java.util.List;
 import java.util.Map;
 
-/** Reports services whose commands no node may run, before someone needs them. */
+/**
+ * Reports services whose commands no node may run, so that operators can fix the settings before the commands are
+ * needed.
+ */
 final class UnmatchedHosts {
 
     private UnmatchedHosts() {}

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reports requests of operators that have no effect because their records cannot be read. The nodes rewrite other records themselves.
+ * Reports operator requests that have no effect because their records cannot be read. Other unreadable records are not
+ * reported, because the nodes rewrite them.
  *
  * @param reasons why each record cannot be read, by its key
  */

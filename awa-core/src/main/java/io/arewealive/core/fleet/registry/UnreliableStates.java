@@ -22,11 +22,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The problems of services and machines whose state looks normal although they fail. */
+/** Finds the problems of services and machines that are failing although their current state looks normal. */
 final class UnreliableStates {
     private UnreliableStates() {}
 
-    /** The failures of these are too short for a console that polls. */
+    /**
+     * Returns a problem for each flapping target. The individual failures are too short for a polling monitoring system
+     * to notice.
+     */
     static List<Problem> flapping(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
         return unexplained(records, ServiceRecord::flapping, page, status, now)
@@ -40,7 +43,11 @@ final class UnreliableStates {
                 .toList();
     }
 
-    /** A service that is restarted at once is down too briefly for an alert. A crash loop is also reported while the service is down. */
+    /**
+     * Returns a problem for each service that was recently restarted automatically, because such an outage is too short
+     * to raise an alert by itself. An ordinary restart is reported only while the service is running again; a crash
+     * loop is also reported while the service is down.
+     */
     static List<Problem> restarted(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
         Map<String, ServiceRecord> recent = new TreeMap<>();
@@ -73,7 +80,10 @@ final class UnreliableStates {
                         + restarts.shownUntil().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** A machine is usually stopped on purpose, and then it mutes its services. */
+    /**
+     * Returns a problem for each machine that has stopped unexpectedly. Otherwise the stop would go unnoticed, because
+     * a stopped machine is normally assumed to be intentional and mutes the alerts of its services.
+     */
     static List<Problem> stoppedUnexpectedly(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {
         Predicate<ServiceRecord> isStopped =
@@ -105,7 +115,10 @@ final class UnreliableStates {
                 .map(Map.Entry::getKey);
     }
 
-    /** A probe that examines its own host finds a different program on each, and only one node runs it. */
+    /**
+     * Returns a problem for each service that several hosts define with a probe of the local host. Each host then has
+     * its own copy of the program, but only one node probes the service.
+     */
     static List<Problem> localToSeveral(
             Map<String, ServiceRecord> records, Collection<Prober> available, List<NodeStatus> nodes) {
         return records.entrySet().stream()

@@ -4,27 +4,30 @@ import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ServiceEvents;
 
-/** What a {@link TargetController} wants its node to do. A write that is lost is decided again. */
+/**
+ * An instruction from a {@link TargetController} to its node. If a write is lost, the controller makes the same
+ * decision again.
+ */
 public sealed interface Decision {
 
     /** Stores the state of the target, with its event. */
     record Store(ServiceEvents change) implements Decision {}
 
-    /** Records that a target which was stopped on request runs again. */
+    /** Clears the "stopped" flag of a target that was stopped on request but is running again. */
     record EndStop() implements Decision {}
 
     /** Begins an automatic restart of a service, as an action that this node runs. */
     record Restart(RestartRecord record) implements Decision {}
 
-    /** Asks systemd for the units of a service, and reports the answer to the controller. */
+    /** Asks systemd for the state of a service's units, and reports the answer to the controller. */
     record AskSystemd() implements Decision {}
 
-    /** Runs the action of a check, and reports its end to the controller. */
+    /** Runs the repair action of a check, and reports the result to the controller. */
     record RunAction(Observation cause) implements Decision {}
 
     /** Probes the target now. A probe that is running is discarded, because it may have seen an earlier state. */
     record ProbeAgain() implements Decision {}
 
-    /** Probes a target, this one or another, ahead of its time. */
+    /** Probes the given target ahead of schedule. It may be the controller's own target or another one. */
     record ProbeSoon(TargetController target) implements Decision {}
 }

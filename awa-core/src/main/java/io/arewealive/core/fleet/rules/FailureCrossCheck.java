@@ -11,14 +11,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Lets another node probe a service before a connection failure is reported. Otherwise, a node that has lost its own route would report
- * every service that it monitors. Not thread-safe.
+ * Lets another node probe a service before a connection failure is reported. Otherwise, a node with a broken network
+ * route would report a failure of every service that it monitors. Not thread-safe.
  *
- * <p>The first node keeps probing. It takes the service back once it reaches it and the state is steady, so that one node counts a series of outages.
+ * <p>The original node keeps probing after the handover. It takes the service back when it can reach the service again
+ * and the state is stable, so that a series of outages is counted by a single node.
  */
 final class FailureCrossCheck {
 
-    /** These include a refused login, which may depend on the address of this node. */
+    /**
+     * The states that count as a connection failure. They include a refused database login, because the refusal may
+     * depend on this node's address.
+     */
     private static final Set<StateCode> NO_CONNECTION = Set.of(StateCode.SILENT, StateCode.DATABASE_SILENT);
 
     /** Addresses that mean a different host on each node. */
@@ -31,7 +35,7 @@ final class FailureCrossCheck {
         this.service = service;
     }
 
-    /** Returns whether this node leaves the service to the others. */
+    /** Returns true if this node has handed the service over to other nodes because it could not reach the service. */
     boolean isUnreachable() {
         return isUnreachable;
     }
@@ -52,8 +56,8 @@ final class FailureCrossCheck {
     }
 
     /**
-     * Hands the service over to another node if it was running, cannot be reached now, and none of the other nodes that monitor it has
-     * failed to reach it yet.
+     * Hands the service over to another node and returns true, if the service was running but cannot be reached now.
+     * There is no handover if another monitoring node has already failed to reach the service.
      */
     boolean isHandedOver(Observation found, FleetView view) {
         if (!hasNoConnection(found)) {

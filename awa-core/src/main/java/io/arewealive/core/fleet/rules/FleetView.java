@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster at one moment, as the controllers of one node see it. Not thread-safe. */
 public final class FleetView {
-    /** For this time after the first node began to monitor, new services cause no event. */
+    /** The period after the first node starts monitoring during which newly seen services cause no event. */
     private static final Duration STARTUP_PERIOD = Duration.ofMinutes(1);
 
     private final RegistrySnapshot records;
@@ -54,7 +54,10 @@ public final class FleetView {
         return available;
     }
 
-    /** Computed on demand, because only a target that fails needs it. */
+    /**
+     * Returns the snapshot for decisions about actions. It is computed lazily, because usually only failing targets
+     * need it.
+     */
     public ActionsSnapshot actions() {
         if (actions == null) {
             actions = records.actionsSnapshot(status, now);
@@ -62,7 +65,7 @@ public final class FleetView {
         return actions;
     }
 
-    /** Returns whether it is the turn of this node to monitor a target. */
+    /** Returns true if this node is the node that is assigned to monitor the target. */
     boolean isAssignedHere(String key) {
         return Prober.of(key, available)
                 .filter(prober -> prober.node().equals(status.viewerId()))

@@ -5,8 +5,9 @@ import io.arewealive.heartbeat.StateCode;
 import java.util.Optional;
 
 /**
- * Derives the confirmed state of a service from its probe results. A running service is confirmed immediately; any other state after as
- * many further results with a failure as the service has retries ("State Types", Nagios Core 4 documentation).
+ * Derives the confirmed state of a service from its probe results. The running state is confirmed immediately. Any
+ * other state is confirmed only after the first failure has been followed by as many further failures as the service
+ * has retries ("State Types", Nagios Core 4 documentation).
  */
 final class ProbeResults {
 
@@ -20,7 +21,7 @@ final class ProbeResults {
 
     void add(Observation finding) {
         if (matchesConfirmed(finding)) {
-            confirmed = Optional.of(finding); // the reason may have changed
+            confirmed = Optional.of(finding); // keep the latest result, because its detail may have changed
             unconfirmedResults = 0;
         } else if (finding.code() == StateCode.RUNNING || ++unconfirmedResults > retries) {
             confirmed = Optional.of(finding);

@@ -12,13 +12,19 @@ import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Says why this node must not repair a target now, whatever its probes have found. Scheduled checks, single runs and services share these rules. */
+/**
+ * Decides whether this node is currently forbidden to repair a target, regardless of the probe results. The same rules
+ * apply to services, scheduled checks and one-off check runs.
+ */
 public record RepairRules(FleetView view) {
-    /** A program that the action of a check has started may need this long. */
+    /**
+     * How long to wait for a check to pass after its repair action, because a program that the action has started needs
+     * time to come up.
+     */
     public static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
     /**
-     * Returns why the action of a check must not run.
+     * Returns the reason why the repair action of a check must not run; empty if it may run.
      *
      * @param service the name of the service that the check repairs
      */
@@ -28,12 +34,15 @@ public record RepairRules(FleetView view) {
                         ofService(Level.SERVICES.key(name)).map(why -> "for the service " + name + ", " + why)));
     }
 
-    /** Returns why a restart that is in the queue must not begin. Its write could not depend on all of this. */
+    /**
+     * Returns the reason why an already queued automatic restart must not start. The rules are checked again here,
+     * because the write that queued the restart could not be made conditional on all of them.
+     */
     public Optional<String> forbidQueuedRestart(String key) {
         return maintenanceOfNode().or(() -> ofDesiredState(key));
     }
 
-    /** Returns why this node must not restart a service, although another one might. */
+    /** Returns the reason why this node must not restart a service, although another node might be allowed to. */
     Optional<String> ofThisNode(ServiceDefinition service) {
         return maintenanceOfNode().or(() -> ofHost(service));
     }
@@ -64,7 +73,7 @@ public record RepairRules(FleetView view) {
         if (desired.stopped()) {
             return Optional.of("a stop was requested");
         }
-        if (desired.role().isPresent()) { // it would start with the role in its own configuration
+        if (desired.role().isPresent()) { // a restart would revert to the role in the service's own configuration
             return Optional.of("an action has set its role");
         }
         ActionsSnapshot actions = view.actions();
@@ -81,7 +90,10 @@ public record RepairRules(FleetView view) {
                 : Optional.of("it is not on the host of " + view.status().viewer());
     }
 
-    /** Returns whether a service is on the host of this node. Commands that work from anywhere do not show that. */
+    /**
+     * Returns true if the service runs on this node's host. Having commands for the service counts as evidence only if
+     * the commands act on the local host.
+     */
     boolean isAtHome(ServiceDefinition service) {
         String host = service.info().host();
         if (ServiceHosts.isLoopback(host)) {
@@ -93,7 +105,10 @@ public record RepairRules(FleetView view) {
                         || !ServiceHosts.nodesOn(host, view.status().nodes()).isEmpty());
     }
 
-    /** Returns whether the node that monitors a service has found it failing, too. That shows nothing if it examines another host. */
+    /**
+     * Returns true if the node that reports the service's state has also found it failing. Also returns true if another
+     * node reports the service with a probe of its own local host, because that result says nothing about this host.
+     */
     boolean isAgreed(ServiceDefinition service, boolean isReporter) {
         return (!isReporter && service.handling().local().contains(Handling.PROBE))
                 || view.records()

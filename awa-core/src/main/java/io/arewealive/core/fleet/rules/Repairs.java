@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The evidence for the repair of one target, and the course of that repair. Not thread-safe. */
+/** Collects the evidence that one target needs a repair, and tracks the progress of that repair. Not thread-safe. */
 final class Repairs {
     private final ServiceDefinition definition;
     private final Optional<Evidence> required;
@@ -25,9 +25,9 @@ final class Repairs {
 
     private enum Phase {
         WATCHING,
-        /** The action of a check runs. */
+        /** The check's repair action is running. */
         ACTING,
-        /** It has succeeded, and failures do not count yet. */
+        /** The repair action has succeeded, and probe failures are ignored for a short time. */
         SETTLING
     }
 
@@ -48,7 +48,10 @@ final class Repairs {
                 : handling.action().map(any -> Evidence.ONE_ACTION);
     }
 
-    /** Notes the result of a probe. Returns whether it describes the target; one from the time of a repair does not. */
+    /**
+     * Records a probe result. Returns false if the result must be ignored, because a repair action is running or the
+     * target is still settling after one.
+     */
     boolean observed(Observation found, long nanos, Instant now) {
         if (phase == Phase.ACTING || (phase == Phase.SETTLING && !found.isHealthy() && nanos - phaseEndNanos < 0)) {
             return false;
@@ -66,12 +69,15 @@ final class Repairs {
         return true;
     }
 
-    /** Returns whether the latest probe has found a failure that a repair might end. */
+    /** Returns true if the latest probe found a failure that a repair might fix. */
     boolean hasEvidence() {
         return evidence.isPresent();
     }
 
-    /** Returns the failure if it is confirmed, by probes that all ran while nothing forbade a repair. */
+    /**
+     * Returns the latest failure if enough consecutive probes have confirmed it. Only probes that ran while a repair
+     * was allowed count.
+     */
     Optional<Observation> confirmedFailure() {
         return evidence.filter(any -> failuresInRow > definition.service().retries());
     }
@@ -82,9 +88,10 @@ final class Repairs {
     }
 
     /**
-     * Sets whether something forbids a repair. What was observed until its end is no evidence, such as a daemon that an operator was working on.
+     * Sets whether a repair is currently forbidden. Failures that are observed while it is forbidden do not count
+     * toward a repair, because, for example, an operator may be working on the daemon.
      *
-     * @param note the reason, if people should see it
+     * @param note the reason, if it should be shown to operators
      */
     void setForbidden(boolean now, Optional<String> note) {
         if (now || isForbidden) {
@@ -98,7 +105,7 @@ final class Repairs {
         return isForbidden;
     }
 
-    /** Waits for the next probe. */
+    /** Discards the current evidence, so that no repair starts before the next probe. */
     void postpone() {
         evidence = Optional.empty();
     }
@@ -109,7 +116,10 @@ final class Repairs {
         failuresInRow = 0;
     }
 
-    /** Returns whether the latest probe only followed an attempt. The next attempt waits for a regular one. */
+    /**
+     * Returns true if the last repair attempt finished less than half a probe interval ago. The next attempt must then
+     * wait for a regular probe, instead of relying on the probe that directly follows an attempt.
+     */
     boolean hasJustTried(long nanos) {
         return failure.lastAttemptNanos.isPresent()
                 && nanos - failure.lastAttemptNanos.getAsLong()
@@ -138,13 +148,19 @@ final class Repairs {
         return phase == Phase.SETTLING;
     }
 
-    /** Returns whether the action of a check may still end this failure before anyone is alarmed. */
+    /**
+     * Returns true if a check's failure should not be reported yet, because the first run of its repair action may
+     * still fix the failure.
+     */
     boolean mayForestallAlarm() {
         return definition.handling().action().isPresent()
                 && (phase == Phase.WATCHING ? failure.attempts == 0 && failuresInRow > 0 : failure.attempts == 1);
     }
 
-    /** Returns a confirmed state as people should see it: with the outcome of its repair, or as degraded if it needs repairs again and again. */
+    /**
+     * Returns the confirmed state as it should be reported. A failure gets a note about its repair, and a healthy
+     * target is reported as degraded if it has needed too many repairs recently.
+     */
     Observation describe(Observation confirmed, Instant now) {
         if (!confirmed.isHealthy()) {
             return failure.note

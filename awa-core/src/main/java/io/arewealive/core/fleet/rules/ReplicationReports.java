@@ -15,13 +15,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what the node that monitors a service stores about its replication. Not thread-safe. */
+/** Decides which replication state the monitoring node stores for a service. Not thread-safe. */
 final class ReplicationReports {
 
-    /** Longer than a replica usually needs to reconnect after a restart or a switch. */
+    /**
+     * How long an abnormal replication state must persist to count as lasting. This is longer than a replica usually
+     * needs to reconnect after a restart or a master switch.
+     */
     private static final long LASTING_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** How long a switch waits for a service that used to report its state. A replica may be slow to answer precisely because it is syncing. */
+    /**
+     * How long a master switch waits for a service that has stopped reporting its replication state. A replica may be
+     * slow to answer precisely because it is syncing.
+     */
     private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final ServiceDefinition definition;
@@ -60,7 +66,10 @@ final class ReplicationReports {
         return found.replication().orElse(Replication.UNKNOWN) != Replication.UNKNOWN;
     }
 
-    /** Returns whether a switch to this service has just begun. The caller must then discard a running probe, and start a new one. */
+    /**
+     * Returns true if a master switch to this service has started since the last call. The caller must then discard any
+     * running probe and start a new one.
+     */
     boolean takeRequest(FleetView view) {
         long before = requestedFor;
         requestedFor = 0;
@@ -80,12 +89,15 @@ final class ReplicationReports {
                 && action.order().counterpart().equals(Optional.of(definition.name()));
     }
 
-    /** Returns whether a switch is waiting for the results of the probes. */
+    /** Returns true if a master switch is waiting for this service's probe results. */
     boolean isRequested() {
         return requestedFor != 0;
     }
 
-    /** Adds the replication state to a change of the record, or returns a change of its own if only that state differs. */
+    /**
+     * Adds the replication state to a pending change of the service's record. If there is no pending change, returns a
+     * new change when only the replication state differs.
+     */
     Optional<ServiceEvents> addTo(Optional<ServiceEvents> change, FleetView view, long nanos) {
         String key = definition.key();
         Optional<ServiceRecord> stored = view.records().state(key);
@@ -97,7 +109,8 @@ final class ReplicationReports {
         Optional<ReplicationRecord> before = stored.flatMap(ServiceRecord::replication);
         Optional<ReplicationRecord> now = stateOf(record, before).map(state -> describe(state, before, view, nanos));
         current = now.orElse(null);
-        // Around a stop, rewriting a record that still says "running" would look like a new start.
+        // Skip a replication-only update while the service is stopped or an action runs on it. Rewriting a record that
+        // still says "running" would look as if the service had started again.
         if (change.isEmpty()
                 && (now.equals(before)
                         || view.records().desiredState(key).stopped()

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides whether a failing service may merely be starting or stopping, so that a restart must wait. It asks systemd if the service has a
- * unit. A wait is limited to the action timeout, even if systemd keeps restarting the unit. Not thread-safe.
+ * Decides whether an automatic restart must wait because the failing service may just be starting or stopping. If the
+ * service has a systemd unit, the unit's state is used. A wait is limited to the action timeout, even if systemd keeps
+ * restarting the unit. Not thread-safe.
  */
 final class RestartDelay {
 
@@ -38,7 +39,10 @@ final class RestartDelay {
         }
     }
 
-    /** Returns whether to ask systemd now: after each failed probe, and regularly during a wait. {@link #answered} must follow. */
+    /**
+     * Returns true if systemd should be queried now, which is after each failed probe and periodically during a wait.
+     * The caller must then call {@link #answered} with the result.
+     */
     boolean beginsQuery(long nanos) {
         boolean isPollDue = ofUnit(nanos).isPresent() && nanos - answerNanos >= POLL_NANOS;
         if (isAsking || !(isOutdated || isPollDue)) {
@@ -80,7 +84,8 @@ final class RestartDelay {
         if (unit instanceof UnitState.Changing changing) {
             return Optional.of("systemd is starting or stopping " + changing.unit());
         }
-        // A unit with Type=simple is active long before its daemon responds.
+        // Also wait for a recently activated unit, because a unit with Type=simple is active long before its daemon
+        // responds.
         if (unit instanceof UnitState.Active active
                 && !hasServedSince(active.sinceNanos())
                 && isRecent(active.sinceNanos(), nanos)) {

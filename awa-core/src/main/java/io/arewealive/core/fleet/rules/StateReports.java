@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** Decides what the node that monitors a target stores about it, and which event it publishes. Not thread-safe. */
+/** Decides which state the monitoring node stores for a target, and which event it publishes. Not thread-safe. */
 final class StateReports {
 
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration LONG_INTERVAL = Duration.ofMinutes(5);
     private static final Duration PROBE_MARGIN = Duration.ofSeconds(3);
 
-    /** Stands for a cause that has ended recently and still suppresses alerts for a moment. */
+    /** A placeholder for a known cause that no longer applies, but still suppresses alerts for a short time. */
     private static final Optional<String> RECENT_CAUSE = Optional.of("");
 
     private final ServiceDefinition definition;
@@ -40,21 +40,25 @@ final class StateReports {
     private OptionalLong unexplainedSinceNanos = OptionalLong.empty();
     private OptionalLong lastRewriteNanos = OptionalLong.empty();
 
-    /** @param mayStop whether the target is a machine that may stop without a request */
+    /**
+     * Creates the reports for one target.
+     *
+     * @param mayStop whether the target is a machine that may stop without a request
+     */
     StateReports(ServiceDefinition definition, boolean mayStop) {
         this.definition = definition;
         this.mayStop = mayStop;
     }
 
-    /** The next change is not counted as flapping, because an action causes it. */
+    /** Excludes the next state change from flap detection, because an action causes that change. */
     void expectChange() {
         isChangeExpected = true;
     }
 
     /**
-     * Returns what to write for a confirmed state, if anything.
+     * Returns the record and event to write for a confirmed state, if any.
      *
-     * @param failedDependency the cause that the check on which this one depends provides
+     * @param failedDependency the known cause, if this target is a check whose dependency is failing
      */
     Optional<ServiceEvents> next(Observation found, Optional<String> failedDependency, FleetView view, long nanos) {
         String key = definition.key();
@@ -67,7 +71,7 @@ final class StateReports {
         Optional<String> cause = found.isHealthy() ? Optional.empty() : failedDependency.or(() -> findCause(view));
         boolean isSettled = isCauseSettled(isSame ? cause : RECENT_CAUSE, nanos);
         if (isSame && !isSettled && before.filter(ServiceRecord::suppressed).isPresent()) {
-            cause = RECENT_CAUSE; // the problem may be about to end
+            cause = RECENT_CAUSE; // keep the alert suppressed, because the target may be about to recover
         }
         boolean isRestarted = view.records()
                 .restarts(key)
@@ -129,8 +133,9 @@ final class StateReports {
     }
 
     /**
-     * Returns false while a cause that suppressed the alert has only just ended: the service may be about to recover from an action or a
-     * maintenance. That takes one probe interval and 3 s, for checks at most 13 s in total.
+     * Returns false during the grace period after a known cause has stopped applying, because the service may be about
+     * to recover from an action or from maintenance. The grace period is one probe interval plus 3 s, and at most 13 s
+     * for checks.
      */
     private boolean isCauseSettled(Optional<String> cause, long nanos) {
         if (cause.isPresent()) {
@@ -147,8 +152,11 @@ final class StateReports {
     }
 
     /**
-     * Returns whether a change of anything but the state may be written now, and if so, assumes that it is written. This is limited to once
-     * in 10 s, or once in 5 minutes if only numbers in the problem differ, because these may change with each probe.
+     * Rate-limits writes that change a record's details but not its state. Returns true if such a write is allowed now,
+     * and then assumes that the caller makes it.
+     *
+     * <p>The limit is one write in 10 s. If only numbers in the problem text differ, the limit is one write in 5
+     * minutes, because those numbers may change with each probe.
      */
     private boolean mayRewrite(ServiceRecord kept, ServiceRecord now, long nanos) {
         boolean isOther = !kept.hasSameFacts(now) || !withoutNumbers(kept).equals(withoutNumbers(now));
@@ -165,9 +173,11 @@ final class StateReports {
     }
 
     /**
-     * A change from the state that the previous node stored counts, too.
+     * Updates the flap detection with the current state. A change from the state that the previous monitoring node
+     * stored also counts.
      *
-     * @param isExplained whether the state has a known cause, or automatic restarts are reported already
+     * @param isExplained whether the state has a known cause, or automatic restarts are already being reported; such a
+     *     change does not count
      */
     private void detectFlapping(StateCode now, Optional<ServiceRecord> before, boolean isExplained, Instant at) {
         if (lastCode.isEmpty() && before.filter(ServiceRecord::flapping).isPresent()) {

@@ -19,13 +19,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides everything about one service, machine or scheduled check on one node: when a result is confirmed, what is stored, and whether the target is
- * repaired. It has no thread, clock or I/O. Only {@link #definition} is thread-safe.
+ * Makes all decisions about one service, machine or scheduled check on one node: when a result is confirmed, what is
+ * stored, and whether the target is repaired. The controller has no thread, clock or I/O. Only {@link #definition} is
+ * thread-safe.
  *
- * <p>One node at a time <em>reports</em> a target. The node that restarts a service probes it as well, because a repair needs evidence from its host.
+ * <p>One node at a time <em>reports</em> a target, which means that it stores the target's state. The node that
+ * restarts a service also probes it, because a repair needs evidence from the service's own host.
  *
- * <p>Example with two retries: three probes fail, one second apart. For a service, the failure is stored, and a restart follows. For a check, the
- * action runs first, and the failure is stored only if three further probes fail.
+ * <p>For example, with two retries, a failure is confirmed when three probes fail, one second apart. For a service, the
+ * failure is then stored and a restart follows. For a check, the repair action runs first, and the failure is stored
+ * only if three more probes fail.
  */
 public final class TargetController {
     private static final Duration CONFIRMATION_INTERVAL = Duration.ofSeconds(1);
@@ -46,7 +49,11 @@ public final class TargetController {
     private OptionalLong lastProbeNanos = OptionalLong.empty();
     private OptionalLong failingSinceNanos = OptionalLong.empty();
 
-    /** @param mayStop whether the target is a machine that may stop without a request */
+    /**
+     * Creates the controller for one target.
+     *
+     * @param mayStop whether the target is a machine that may stop without a request
+     */
     public TargetController(ServiceDefinition definition, boolean mayStop) {
         this.definition = definition;
         this.mayStop = mayStop;
@@ -62,7 +69,10 @@ public final class TargetController {
         return definition;
     }
 
-    /** Determines the role of this node, and returns whether it probes the target. Call this only with a quorum. */
+    /**
+     * Determines whether this node reports or restarts the target, and returns true if this node must probe it. Call
+     * this only with a quorum.
+     */
     public boolean assign(FleetView view) {
         boolean wasReporter = isReporter;
         isReporter = view.isAssignedHere(definition.key());
@@ -83,7 +93,7 @@ public final class TargetController {
         return isProbed;
     }
 
-    /** Returns whether this node leaves the target to others, because it has failed to reach it. */
+    /** Returns true if this node has handed the target over to other nodes because it could not reach the target. */
     public boolean isUnreachable() {
         return crossCheck.isUnreachable();
     }
@@ -121,12 +131,15 @@ public final class TargetController {
                 : definition.service().interval();
     }
 
-    /** Reports the answer to {@link Decision.AskSystemd}. */
+    /** Passes the result of a {@link Decision.AskSystemd} query to this controller. */
     public void unitsObserved(UnitState state, long nanos) {
         restartDelay.answered(state, nanos);
     }
 
-    /** Reports the end of {@link Decision.RunAction}. Returns whether to probe the target now. */
+    /**
+     * Passes the result of a {@link Decision.RunAction} to this controller. Returns true if the target should be probed
+     * now.
+     */
     public boolean actionEnded(Observation cause, CheckRepair.Result result, long nanos) {
         boolean wasForestalling = repairs.mayForestallAlarm();
         repairs.actionEnded(cause, result, nanos);
@@ -140,9 +153,9 @@ public final class TargetController {
     }
 
     /**
-     * Returns what to do now.
+     * Returns the decisions that the node should execute now.
      *
-     * @param dependency the check on this node on which this one depends
+     * @param dependency the controller of the check that this check depends on, on this node
      * @param canWrite whether there is a quorum, and the cluster knows what this node monitors
      */
     public List<Decision> decide(FleetView view, Optional<TargetController> dependency, boolean canWrite, long nanos) {
@@ -154,7 +167,8 @@ public final class TargetController {
         boolean isFailing = failingSinceNanos.isPresent();
         if (isFailing && dependency.filter(other -> !other.isKnownSince(this)).isPresent()) {
             if (confirmed.filter(found -> !found.isHealthy()).isPresent()) {
-                decisions.add(new Decision.ProbeSoon(dependency.get())); // it may be the reason
+                // the dependency may be the cause of the failure
+                decisions.add(new Decision.ProbeSoon(dependency.get()));
             }
             return decisions;
         }
@@ -167,7 +181,8 @@ public final class TargetController {
             decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add);
         }
         if (wasBlocked && !isRepairBlocked()) {
-            decisions.add(new Decision.ProbeSoon(this)); // the next regular probe may be an hour away
+            // probe early, because the next regular probe may be an hour away
+            decisions.add(new Decision.ProbeSoon(this));
         }
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
             confirmed
@@ -192,7 +207,7 @@ public final class TargetController {
                 .isPresent();
     }
 
-    /** Reacts to what operators and other nodes have done. */
+    /** Reacts to changes that operators and other nodes have made, such as a new desired state or a handover. */
     private void followCluster(FleetView view, List<Decision> decisions) {
         String key = definition.key();
         long revision = view.records().desiredRevision(key);
@@ -206,13 +221,14 @@ public final class TargetController {
         } else if (isReporter
                 && results.confirmed().isEmpty()
                 && view.available().stream().anyMatch(other -> other.cannotReach(key))) {
-            results.expectChange(); // the retries were made by another node
+            results.expectChange(); // skip the retries, because another node has already made them
             decisions.add(new Decision.ProbeSoon(this));
         }
         if (isReporter && replication.takeRequest(view)) {
             decisions.add(new Decision.ProbeAgain());
         }
-        // A requested stop must not excuse the crash of a service that was then started by hand, or by a reboot.
+        // Clear a requested stop once the service responds again. Otherwise, the stop would mute a later crash of a
+        // service that was started manually or by a reboot.
         if (isReporter && view.records().hasRespondedSinceStop(key)) {
             decisions.add(new Decision.EndStop());
         }
@@ -242,7 +258,8 @@ public final class TargetController {
         Optional<String> ofNode = rules.ofThisNode(definition);
         boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && restartDelay.beginsQuery(nanos);
         Optional<String> local = ofNode.or(() -> restartDelay.reason(failingSinceNanos.orElse(nanos), nanos));
-        // An action is shown anyway, and a node on the host of the service may well restart it.
+        // Omit the "not restarted" note while an action is running, because the status shows that action. Also omit
+        // this node's own reasons if another node on the service's host may restart the service.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
                         .isEmpty();
@@ -271,12 +288,14 @@ public final class TargetController {
                 new Decision.Restart(new RestartRecord(series, view.status().viewer(), cause.text())));
     }
 
-    /** Returns whether the confirmed state is that of a failed check. */
+    /** Returns true if this check's confirmed state is a failure. */
     private boolean hasFailed() {
         return confirmedCode().filter(ServiceRecord::isFailedCheck).isPresent();
     }
 
-    /** Returns whether the state of this target is confirmed by a probe that ran after the other one began to fail. */
+    /**
+     * Returns true if this target has a confirmed state, from a probe that ran after the other target began to fail.
+     */
     private boolean isKnownSince(TargetController other) {
         return !results.isInDoubt()
                 && !repairs.mayForestallAlarm()

@@ -1,19 +1,22 @@
 package io.arewealive.core.fleet.service;
 
-/** The action of a check. */
+/** The repair action of a check. */
 public interface CheckRepair {
 
-    /** Runs the action unless the node refuses it or its cooldown has not passed. Blocks until it has ended. */
+    /**
+     * Runs the action, unless the node refuses it or the action is still in its cooldown. Blocks until the action has
+     * finished.
+     */
     Result run(Observation failure) throws InterruptedException;
 
     /**
-     * How an attempt has ended.
+     * The result of an attempt to run the action.
      *
-     * @param text for people
+     * @param text a human-readable description
      */
     record Result(Outcome outcome, String text) {}
 
-    /** Whether the action has run, and with success. */
+    /** Whether the action ran and, if so, whether it succeeded. */
     enum Outcome {
         NOT_RUN,
         SUCCEEDED,

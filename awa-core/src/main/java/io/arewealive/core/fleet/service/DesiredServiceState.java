@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * The state that operators want a service, an instance or a check to be in.
  *
- * @param role overrides the role in its settings
- * @param stopped whether an action stopped it, so that its absence causes no alert
- * @param maintenance its maintenance window
+ * @param role overrides the role in the resource's settings
+ * @param stopped whether an action stopped the resource, so that its absence causes no alert
+ * @param maintenance the maintenance window
  * @param acknowledgement the acknowledgement of a problem
  */
 public record DesiredServiceState(
@@ -19,14 +19,14 @@ public record DesiredServiceState(
         Optional<Acknowledgement> acknowledgement) {
 
     /**
-     * Acknowledges a problem, which suppresses alerts until the state changes.
+     * An operator's acknowledgement of a problem, which suppresses alerts until the state changes.
      *
-     * @param by who acknowledged it
+     * @param by who acknowledged the problem
      * @param since when the acknowledged state began
      */
     public record Acknowledgement(String by, Instant since) {}
 
-    /** Running, with the role in its settings. */
+    /** The default desired state: running, with the role from the settings. */
     public static final DesiredServiceState DEFAULT =
             new DesiredServiceState(Optional.empty(), false, Optional.empty(), Optional.empty());
 
@@ -35,7 +35,7 @@ public record DesiredServiceState(
         return new DesiredServiceState(Optional.of(newRole), stopped, maintenance, acknowledgement);
     }
 
-    /** Returns a copy that is stopped or not. */
+    /** Returns a copy with the given value of the stopped flag. */
     public DesiredServiceState stopped(boolean now) {
         return new DesiredServiceState(role, now, maintenance, acknowledgement);
     }
@@ -50,7 +50,7 @@ public record DesiredServiceState(
         return new DesiredServiceState(role, stopped, maintenance, Optional.of(by));
     }
 
-    /** Returns the maintenance window unless it has ended. */
+    /** Returns the maintenance window, unless it has expired. */
     public Optional<ResourceMaintenance> maintenanceAt(Instant now) {
         return maintenance.filter(each -> each.until().isAfter(now));
     }

@@ -7,14 +7,15 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Where a node may act on a target, and how it repairs it.
+ * Describes where a node may act on a target, and how the node repairs the target.
  *
- * @param local the names of the actions that act on the host of the node, and {@link #PROBE} if the probe examines that host
+ * @param local the names of the actions that act on the node's own host, plus {@link #PROBE} if the probe examines that
+ *     host
  * @param restarts whether the node restarts the service after a failure
- * @param packageName the package that runs the service
- * @param action the action of a check
+ * @param packageName the failover package that runs the service
+ * @param action the repair action of a check
  * @param repairedService the name of the service that a check repairs
- * @param units asks systemd, if the commands of the service name units; the call blocks
+ * @param units queries systemd, if the service's commands name units; the call blocks
  * @param endpoint the address for alerts, and the port for commands
  */
 public record Handling(

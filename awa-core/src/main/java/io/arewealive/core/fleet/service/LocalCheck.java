@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.service;
 /** A scheduled check on one node, monitored by that node alone. */
 public record LocalCheck(String check, String node) {
 
-    /** Returns whether a key contains the name of a check and that of a node. */
+    /** Returns true if the key has the form of a local check: a check name followed by a node name. */
     public static boolean isLocalCheck(String key) {
         return Level.nameIn(key).matches("[^/]+/[^/]+");
     }
@@ -15,12 +15,12 @@ public record LocalCheck(String check, String node) {
         return new LocalCheck(name.substring(0, slash), name.substring(slash + 1));
     }
 
-    /** Returns the name under which it is monitored, such as {@code disk/db-1}. */
+    /** Returns the name under which this check is monitored, such as {@code disk/db-1}. */
     public String name() {
         return check + "/" + node;
     }
 
-    /** Returns the key that identifies it. */
+    /** Returns the resource key of this check, such as {@code check/disk/db-1}. */
     public String key() {
         return Level.CHECKS.key(name());
     }

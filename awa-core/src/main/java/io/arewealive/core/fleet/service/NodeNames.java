@@ -14,7 +14,11 @@ public record NodeNames(List<String> patterns) {
         patterns = List.copyOf(patterns);
     }
 
-    /** Reads patterns with commas between them. Throws an {@link IllegalArgumentException} for other text. */
+    /**
+     * Parses a comma-separated list of patterns.
+     *
+     * @throws IllegalArgumentException if the text is not such a list
+     */
     public static NodeNames parse(String text) {
         List<String> patterns = List.of(text.strip().split("\\s*,\\s*", -1));
         if (!patterns.stream().allMatch(each -> each.matches("[^\\s*]+\\*?"))) {

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a probe has found, in the form on which decisions depend. No decision reads the detail.
+ * The result of a probe, in the structured form that decisions are based on. Decisions never depend on the detail text.
  *
  * @param code the state to show; the target is healthy if it is running
- * @param detail a description for people
- * @param presence whether the target is there
+ * @param detail a human-readable description
+ * @param presence whether the target is running and responding
  * @param evidence which repair the result would justify
- * @param replication empty if the probe has not asked for it
+ * @param replication the replication state; empty if the probe did not query it
  */
 public record Observation(
         StateCode code,
@@ -24,34 +24,36 @@ public record Observation(
     public static final Observation HEALTHY =
             new Observation(StateCode.RUNNING, Optional.empty(), Presence.SERVING, Evidence.NONE);
 
-    /** How the output of a Nagios plugin begins for a warning. */
+    /** Matches the output of a Nagios plugin with a WARNING result. */
     private static final Pattern PLUGIN_WARNING = Pattern.compile("([A-Z_]+ WARNING|WARNING -).*");
 
-    /** Whether a target is there. The words are stored. */
+    /** Whether a target is running and responding. The constant names are persisted; do not rename them. */
     public enum Presence {
-        /** It serves its clients, possibly with a warning. Actions treat it as running. */
+        /** The target serves its clients, possibly with a warning. Actions treat it as running. */
         SERVING,
-        /** It answers, but with an error, as while it starts or drains. */
+        /** The target answers, but with an error, for example while it is starting or draining. */
         ANSWERING,
-        /** Its host refuses the connection: the host is up, and the target is not. */
+        /** The target's host refuses the connection, so the host is up but the target is down. */
         REFUSED,
-        /** It is known not to run. */
+        /** The target is known not to be running. */
         ABSENT,
-        /** Nothing answers. It may hang, or its host may be down. */
+        /** Nothing answers. The target may be hung, or its host may be down. */
         SILENT,
         /** The probe cannot tell, or its result is ambiguous. */
         UNKNOWN
     }
 
-    /** Which repair a result justifies. Each constant includes those before it. */
+    /**
+     * The kind of repair that a probe result justifies. Each level also justifies the repairs of the levels before it.
+     */
     public enum Evidence {
-        /** None would help, or one would prolong the failure. */
+        /** Justifies no repair, because a repair would not help or would prolong the failure. */
         NONE,
-        /** One run of the action of a check, which may be meant to install a missing program. */
+        /** Justifies a single run of a check's repair action, which may be meant to install a missing program. */
         ONE_ACTION,
-        /** The action of a check, such as one that frees disk space or renews a certificate. */
+        /** Justifies a check's repair action, such as freeing disk space or renewing a certificate. */
         ACTION,
-        /** Also a restart. */
+        /** Justifies a restart of the service, as well as a check's repair action. */
         RESTART
     }
 
@@ -63,19 +65,22 @@ public record Observation(
         return new Observation(code, Optional.of(detail), presence, evidence);
     }
 
-    /** Returns the result of a probe that cannot tell. */
+    /** Returns the result of a probe that could not determine the state. */
     public static Observation unknown(String why) {
         return of(StateCode.UNKNOWN, why, Presence.UNKNOWN, Evidence.NONE);
     }
 
-    /** Converts the result of a user's probe or program. Such programs as pgrep also exit with 1, but mean that nothing runs. */
+    /**
+     * Converts the result of a user's probe or program. A degraded target counts as serving only if the output looks
+     * like a Nagios warning, because programs such as pgrep also exit with 1, but mean that nothing is running.
+     */
     public static Observation of(Finding finding) {
         boolean isWarning = finding.code() == StateCode.DEGRADED
                 && PLUGIN_WARNING.matcher(finding.detail().orElse("")).matches();
         return isWarning ? byCode(finding).with(Presence.SERVING) : byCode(finding);
     }
 
-    /** Converts a result by its code alone. */
+    /** Converts a finding, deriving the presence and the evidence from its state code alone. */
     public static Observation byCode(Finding finding) {
         Presence presence = switch (finding.code()) {
             case RUNNING, CERTIFICATE_ENDS -> Presence.SERVING;

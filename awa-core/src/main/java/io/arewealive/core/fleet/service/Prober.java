@@ -18,14 +18,16 @@ import java.util.TreeSet;
 /**
  * A node that can monitor services and instances.
  *
- * @param node its id
- * @param name its name
- * @param since when it first reported this
- * @param services the keys of the services, instances and checks that it knows
- * @param actions the actions that it can run, by the keys of their targets
- * @param fingerprints of the probe settings, by key; contains no entry for resources without a fingerprint
- * @param unreachable the keys of the services that it cannot reach while another node may; empty if its version does not support this
- * @param bindings empty if its version does not support them
+ * @param node the node id
+ * @param name the node name
+ * @param since when the node first stored this record
+ * @param services the keys of the services, instances and checks that the node knows
+ * @param actions the actions that the node can run, by the keys of their targets
+ * @param fingerprints the fingerprints of the probe settings, by key; contains no entry for resources without a
+ *     fingerprint
+ * @param unreachable the keys of the services that the node cannot reach, although another node might; empty if the
+ *     node's version does not report them
+ * @param bindings the host and package bindings; empty if the node's version does not report them
  */
 public record Prober(
         NodeId node,
@@ -38,10 +40,10 @@ public record Prober(
         Optional<Bindings> bindings) {
 
     /**
-     * What ties the services of a node to hosts and packages, by their keys.
+     * Describes how a node's services are bound to its host and to failover packages. Both maps use the service key.
      *
-     * @param local as in {@link Handling#local}; no entry is empty
-     * @param packages the names of the packages that run them
+     * @param local the host-local actions, as in {@link Handling#local}; contains no empty sets
+     * @param packages the names of the packages that run the services
      */
     public record Bindings(Map<String, Set<String>> local, Map<String, String> packages) {
         public Bindings {
@@ -50,7 +52,6 @@ public record Prober(
         }
     }
 
-    /** Copies the collections. */
     public Prober {
         services = Collections.unmodifiableSortedSet(new TreeSet<>(services));
         actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
@@ -58,31 +59,36 @@ public record Prober(
         unreachable = unreachable.map(keys -> Collections.unmodifiableSortedSet(new TreeSet<>(keys)));
     }
 
-    /** Returns whether it can run this action on the resource with this key. */
+    /** Returns true if this node can run the given action on the resource with the given key. */
     public boolean can(String action, String key) {
         return actions.getOrDefault(key, List.of()).contains(action);
     }
 
-    /** Returns whether an action, or {@link Handling#PROBE}, is known to concern the host of this node. */
+    /**
+     * Returns true if the given action, or the probe if {@link Handling#PROBE} is given, is known to operate on this
+     * node's own host.
+     */
     public boolean isLocal(String what, String key) {
         return bindings.filter(each -> each.local().getOrDefault(key, Set.of()).contains(what))
                 .isPresent();
     }
 
-    /** Returns whether it has reported that it cannot reach this service. */
+    /** Returns true if this node has reported that it cannot reach the given service. */
     public boolean cannotReach(String key) {
         return unreachable.filter(keys -> keys.contains(key)).isPresent();
     }
 
     /**
-     * Returns the node that monitors a service, chosen by rendezvous hashing among those that can reach it, or among all if none can. All
-     * nodes get the same result without communication, and the services of a failed node are spread over the remaining nodes ("A Name-Based
-     * Mapping Scheme for Rendezvous", Thaler and Ravishankar, 1996).
+     * Returns the node that monitors a service. The node is chosen by rendezvous hashing among the nodes that can reach
+     * the service, or among all nodes if none can. All nodes get the same result without communication, and the
+     * services of a failed node are spread over the remaining nodes ("A Name-Based Mapping Scheme for Rendezvous",
+     * Thaler and Ravishankar, 1996).
      */
     public static Optional<Prober> of(String service, Collection<Prober> available) {
         boolean isAgreed = available.stream()
                 .filter(each -> each.services().contains(service))
-                .allMatch(each -> each.unreachable().isPresent()); // all nodes must choose the same one
+                // Consider reachability only if all nodes support it, so that all nodes choose the same monitor.
+                .allMatch(each -> each.unreachable().isPresent());
         return available.stream()
                 .filter(each -> each.services().contains(service))
                 .max(Comparator.comparing((Prober each) -> !(isAgreed && each.cannotReach(service)))

@@ -23,7 +23,10 @@ public enum Replication {
         return this == REPLICATING || this == DISCONNECTED;
     }
 
-    /** Returns whether a service in this state is known not to have this role. Only master and slave have a defined meaning. */
+    /**
+     * Returns true if this replication state contradicts the given role, as for a replica with the role master. Only
+     * the roles master and slave can be contradicted.
+     */
     public boolean contradicts(String role) {
         return isReplica() ? role.equals(ServiceInfo.MASTER) : this == PRIMARY && role.equals(ServiceInfo.SLAVE);
     }

@@ -4,8 +4,9 @@ package io.arewealive.core.fleet.service;
  * The stored replication state of a service.
  *
  * @param role the role that AWA expected when it observed the state
- * @param isLasting whether an abnormal state has lasted for longer than a restart or a switch explains
- * @param checkedFor the revision of a running demote action that began before the probe, which proves to it that the state is fresh; or 0
+ * @param isLasting whether an abnormal state has lasted longer than a restart or a master switch would explain
+ * @param checkedFor the revision of a running demote action that started before the probe, or 0 if there is none. The
+ *     revision proves to that action that the state is fresh
  */
 public record ReplicationRecord(Replication state, String role, boolean isLasting, long checkedFor) {
 

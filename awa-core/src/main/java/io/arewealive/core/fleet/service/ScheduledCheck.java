@@ -6,17 +6,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A check that nodes perform periodically.
+ * A check that nodes run periodically.
  *
- * @param type its type
- * @param depends the check that must succeed for the result of this one to be meaningful; empty if there is none
+ * @param type the probe type
+ * @param depends the check that must pass for this check's result to be meaningful; empty if there is none
  * @param interval the time between two runs
  * @param check a JSON object that contains only this check
- * @param author who scheduled it
- * @param since when it was scheduled
+ * @param author who scheduled the check
+ * @param since when the check was scheduled
  * @param seal the signature of an operator, for nodes that require one
- * @param nodes the nodes that run it
- * @param repairs the name of the service that it repairs
+ * @param nodes the nodes that run the check
+ * @param repairs the name of the service that the check repairs
  */
 public record ScheduledCheck(
         String type,
@@ -29,7 +29,10 @@ public record ScheduledCheck(
         NodeNames nodes,
         Optional<String> repairs) {
 
-    /** Prefix of the id of its signature. It prevents that checks signed for a single run are scheduled. */
+    /**
+     * The required prefix of a scheduled check's signature id. The prefix prevents a check that was signed for a
+     * one-off run from being scheduled.
+     */
     public static final String SEAL_ID_PREFIX = "schedule-";
 
     /** Returns whether the other check has the same interval, definition and signature. */
@@ -46,7 +49,7 @@ public record ScheduledCheck(
         return seal.filter(each -> each.id().startsWith(SEAL_ID_PREFIX) && now.isBefore(each.expires()));
     }
 
-    /** Describes the check on a node with this host. */
+    /** Returns the {@link ServiceInfo} that represents this check on the given host. */
     public ServiceInfo info(String host) {
         return new ServiceInfo("check", type, "na", depends, host);
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 public interface ServiceAction {
 
     /**
-     * Runs the action and returns when it has ended. The thread may be interrupted.
+     * Runs the action, and blocks until it has finished. The thread may be interrupted.
      *
      * @param environment additional environment variables for programs
      * @throws Exception if the action fails

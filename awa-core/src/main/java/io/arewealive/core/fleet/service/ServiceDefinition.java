@@ -13,15 +13,15 @@ import java.util.TreeSet;
 /**
  * A service, instance or check that this node can monitor.
  *
- * @param level its level
- * @param name its name; that of a check includes the node: {@code disk/db-1}
- * @param service its description and probe schedule
- * @param probe determines its state
+ * @param level the level of the resource
+ * @param name the resource name; a check's name includes the node, as in {@code disk/db-1}
+ * @param service the description and the probe schedule
+ * @param probe determines the state of the resource
  * @param actions the actions that this node can run, by their names in commands
- * @param actionTimeout the maximum time until the service responds, or stops responding, after an action; for a check, the
- *     {@link #probeTimeout}
+ * @param actionTimeout the maximum time until the service responds, or stops responding, after an action; for a check,
+ *     the {@link #probeTimeout}
  * @param fingerprint identifies the probe settings, for comparison with other nodes; may be empty
- * @param handling where this node may act on it, and how it repairs it
+ * @param handling where this node may act on the resource, and how it repairs the resource
  */
 public record ServiceDefinition(
         Level level,
@@ -36,7 +36,6 @@ public record ServiceDefinition(
     /** The default of {@link #actionTimeout}. */
     public static final Duration DEFAULT_ACTION_TIMEOUT = Duration.ofMinutes(5);
 
-    /** Copies the map. */
     public ServiceDefinition {
         actions = Collections.unmodifiableMap(new TreeMap<>(actions));
     }
@@ -66,7 +65,7 @@ public record ServiceDefinition(
         return level == Level.CHECKS ? actionTimeout : service.timeout();
     }
 
-    /** Returns the key that identifies it. */
+    /** Returns the resource key, such as {@code service/web}. */
     public String key() {
         return level.key(name);
     }
@@ -76,7 +75,9 @@ public record ServiceDefinition(
         return service.equals(other.service) && fingerprint.equals(other.fingerprint);
     }
 
-    /** Returns the names of the available actions. A restart is available if stop and start are. */
+    /**
+     * Returns the names of the available actions. A restart is available whenever both stop and start are available.
+     */
     public List<String> actionNames() {
         Set<String> words = new TreeSet<>(actions.keySet());
         if (words.containsAll(List.of("start", "stop"))) {

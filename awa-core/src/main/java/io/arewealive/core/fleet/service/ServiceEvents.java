@@ -25,12 +25,12 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
     private static final String CAUSE = "cause";
 
     /**
-     * The state of a service, an instance or a check at one time.
+     * The state of a service, an instance or a check at one point in time.
      *
-     * @param level its level
-     * @param name its name
-     * @param info its current description
-     * @param finding its confirmed state
+     * @param level the level of the resource
+     * @param name the resource name
+     * @param info the current description
+     * @param finding the confirmed state
      * @param flapping the result of flap detection
      * @param at the time
      * @param hasStoppedUnexpectedly see {@link ServiceRecord#stopsUnexpectedly}
@@ -84,7 +84,7 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
             return stored.code() != now.finding().code() && isOld
                     ? Optional.of(new ServiceEvents(
                             newRecord(stored, now, stored.suppressed()),
-                            Optional.empty())) // shown in status without an event
+                            Optional.empty())) // update the status, but publish no event
                     : changed(stored, now);
         }
         if (flaps != stored.flapping()) {
@@ -106,7 +106,10 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                         stored, now, notice(now, Optional.of(stored.code()), ": " + message(now), cause)));
     }
 
-    /** Stores changes of the description and the problem without an event, because the state is the same. */
+    /**
+     * Returns an update of the record's details, such as the description and the problem text; empty if they are
+     * unchanged. The stored state stays the same, so no event is published.
+     */
     private static Optional<ServiceEvents> changed(ServiceRecord stored, CurrentState now) {
         boolean isSame = stored.code() == now.finding().code();
         var next = new ServiceRecord(
@@ -144,12 +147,15 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                 now.ties());
     }
 
-    /** Returns the event for a resource that is no longer monitored. A check that succeeded causes none. */
+    /** Returns the event for a resource that is no longer monitored. A passing check causes no event. */
     public static Optional<ClusterEventDraft> removed(String key, ServiceRecord stored) {
         return removed(key, stored, " is no longer monitored");
     }
 
-    /** Returns the event for a removed resource, with this text after its name. A check that succeeded causes none. */
+    /**
+     * Returns the event for a removed resource, with the given text after the resource name. A passing check causes no
+     * event.
+     */
     public static Optional<ClusterEventDraft> removed(String key, ServiceRecord stored, String text) {
         Level level = Level.of(key);
         String name = Level.nameIn(key);
@@ -190,7 +196,10 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                 details);
     }
 
-    /** The start of flapping stands for all further failures, even if the service happens to run. */
+    /**
+     * Returns the severity of a state event. The event for the start of flapping is at least a warning, even if the
+     * service is running at the moment, because it stands in for all further failures.
+     */
     private static Severity severity(CurrentState now) {
         Severity own = isStoppedMachine(now)
                 ? Severity.WARNING

@@ -7,20 +7,21 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The stored state of a service, an instance or a check, written only when it changes.
+ * The stored state of a service, an instance or a check. The record is written only when it changes.
  *
- * @param info its description
- * @param code its state
+ * @param info the description of the resource
+ * @param code the current state
  * @param since when this state began
- * @param previous the state before, if known
+ * @param previous the previous state, if known
  * @param problem the reason for a state other than running
- * @param flapping whether it changes so often that individual changes are not reported
- * @param monitoredSince when its monitoring began
- * @param suppressed whether the last event had a cause that suppresses alerts; another event is published when that cause ends
+ * @param flapping whether the state changes so often that individual changes are not reported
+ * @param monitoredSince when monitoring began
+ * @param suppressed whether the last event had a known cause that suppresses alerts; another event is published when
+ *     that cause no longer applies
  * @param hasStoppedUnexpectedly whether a machine has stopped without a known cause, and has not run since
- * @param presence whether it is there
- * @param ties what outlasts its nodes
- * @param replication empty if its probe does not report it
+ * @param presence whether the resource is running and responding
+ * @param ties facts that are kept even after the nodes that reported them are gone
+ * @param replication the replication state; empty if the probe does not report it
  */
 public record ServiceRecord(
         ServiceInfo info,
@@ -98,7 +99,10 @@ public record ServiceRecord(
                 replication);
     }
 
-    /** Returns whether a machine with this record has stopped unexpectedly if it is in this state now. It may pass through others on its way down. */
+    /**
+     * Returns true if a machine with this record counts as unexpectedly stopped, given its current state and known
+     * cause. The machine may pass through other states between running and stopped.
+     */
     public boolean stopsUnexpectedly(StateCode now, Optional<String> cause) {
         boolean hasRun = code == StateCode.RUNNING
                 || (code != StateCode.STOPPED && previous.equals(Optional.of(StateCode.RUNNING)));
@@ -106,22 +110,31 @@ public record ServiceRecord(
                 && (hasStoppedUnexpectedly || (now == StateCode.STOPPED && hasRun && cause.isEmpty()));
     }
 
-    /** Returns when its latest change no longer counts as recent. A first state is no change. */
+    /**
+     * Returns the time from which the state counts as stable, because the latest change is no longer recent. The first
+     * recorded state does not count as a change.
+     */
     public Instant steadyFrom() {
         return previous.isEmpty() ? Instant.EPOCH : since.plus(Flapping.WINDOW);
     }
 
-    /** Returns whether it serves its clients, so that actions treat it as running. */
+    /** Returns true if the resource serves its clients, so that actions treat it as running. */
     public boolean responds() {
         return presence == Presence.SERVING;
     }
 
-    /** Returns whether another record agrees in what decisions depend on, apart from the state. */
+    /**
+     * Returns true if the other record has the same description, presence and ties. Apart from the state, these are the
+     * fields that decisions depend on.
+     */
     public boolean hasSameFacts(ServiceRecord other) {
         return info.equals(other.info) && presence == other.presence && ties.equals(other.ties);
     }
 
-    /** Returns whether a check in this state explains the failures of those that depend on it. A degraded one has passed. */
+    /**
+     * Returns true if a check in this state counts as failed, and therefore explains the failures of dependent checks.
+     * A degraded check counts as passed.
+     */
     public static boolean isFailedCheck(StateCode code) {
         return code != StateCode.RUNNING && code != StateCode.DEGRADED;
     }
