@@ -36,11 +36,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Executes the rules of alerts on one node. It has no thread: one caller at a time calls {@link #evaluate} once in {@link #INTERVAL}, and {@link
- * #deliver} when it is woken.
+ * Runs the alerting rules on one node. The controller has no thread of its own: one caller at a time calls {@link
+ * #evaluate} once per {@link #INTERVAL}, and {@link #deliver} when a wake-up is requested.
  *
- * <p>Each node stores the problems that only it knows. The {@link AlertWriter} merges them with its own view into the log of alerts, and publishes
- * an event for each transition. The nodes with a receiver deliver from these. All nodes measure the holds of what they observe, so that a new writer continues them.
+ * <p>Each node stores the problems that only it knows. The {@link AlertWriter} node merges those problems with its own
+ * view into the alert log, and publishes an event each time an alert is raised or cleared. Nodes that have a receiver
+ * deliver notifications from that log and those events.
+ *
+ * <p>A problem must last for its hold time before it raises an alert. Every node times the problems that it observes,
+ * so that the hold times continue when another node becomes the writer.
  */
 public final class AlertController {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -68,8 +72,8 @@ public final class AlertController {
      * Creates the controller.
      *
      * @param source returns the status with the problems that this node observes
-     * @param receivers returns those that this node has now
-     * @param wake has {@link #deliver} called soon; called on any thread
+     * @param receivers returns this node's current receivers
+     * @param wake requests a call of {@link #deliver} soon; may be called on any thread
      */
     public AlertController(
             ControllerContext context,
@@ -90,12 +94,12 @@ public final class AlertController {
         saved.sent().ifPresent(direct::restore);
     }
 
-    /** Returns why alerts do not reach the receivers. Thread-safe. */
+    /** Returns the problems that prevent alerts from being stored or delivered. Thread-safe. */
     public List<Problem> problems() {
         return problems;
     }
 
-    /** Raises and clears what is due, and then delivers. */
+    /** Raises and clears the alerts that are due, and then sends pending notifications. */
     public void evaluate() {
         NodeSnapshot snapshot = context.snapshot().get();
         ClusterStatus status = source.get();
@@ -112,7 +116,9 @@ public final class AlertController {
         if (records.isEmpty() || !status.quorum()) {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
-        } else if (!WriteFailures.isDelayed(status)) { // during a delay, the status omits problems of exclusive work
+        // Skip the update while writes are delayed, because the status then omits the problems of exclusive work, such
+        // as jobs and packages.
+        } else if (!WriteFailures.isDelayed(status)) {
             storeOwnReports(records.get(), status, now);
             track(records.get(), status, now);
         }
@@ -132,9 +138,11 @@ public final class AlertController {
     }
 
     /**
-     * Evaluates for a node that is about to leave. It raises its own alerts itself, because its reports may be deleted with its row.
+     * Evaluates alerts on a node that is about to leave the cluster. The node raises the alerts for its own problems
+     * directly, because its stored reports may be deleted together with its node table entry.
      *
-     * @return whether a write or a message is pending, after which this should be called again
+     * @return true if a write or a message is pending; the caller should then call this method again when that has
+     *     completed
      */
     public boolean evaluateBeforeLeaving() {
         isLeaving = true;
@@ -178,11 +186,11 @@ public final class AlertController {
     }
 
     private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
-        // The reports of an offline node remain, because nothing shows that its problems have ended.
+        // Include the reports of offline nodes, because nothing shows that their problems have been resolved.
         List<Report> held = status.nodes().stream()
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .toList();
-        // The events are read last, so that they are no older than the problems.
+        // Read the events last, so that they are at least as recent as the problems.
         var earlier = new EventCorrelator(context.snapshot().get().clusterEvents());
         var packages = new PackageAlarms(records, status, now);
         Changes changes = ofCluster.step(

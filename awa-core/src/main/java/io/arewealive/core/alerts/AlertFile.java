@@ -3,7 +3,10 @@ package io.arewealive.core.alerts;
 import io.arewealive.core.alerts.rules.LocalAlertState;
 import java.util.Optional;
 
-/** The file in which a node keeps its {@link LocalAlertState}. A failure to read or write it must not stop the alerts. */
+/**
+ * The file in which a node keeps its {@link LocalAlertState}. A failure to read or write the file must not stop
+ * alerting.
+ */
 public interface AlertFile {
 
     Optional<String> read();

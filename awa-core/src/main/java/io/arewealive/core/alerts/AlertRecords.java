@@ -24,16 +24,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The records below {@code awa/alerts/}. */
+/** Defines the record types that are stored under {@code awa/alerts/}. */
 public final class AlertRecords {
 
-    /** By name of a receiver of alerts; written by the node that has delivered. */
+    /**
+     * The delivery position of each alert receiver, by receiver id. The node that made the delivery writes the record.
+     */
     static final RecordType<Position> POSITIONS = positions("alerts/receivers/");
 
-    /** The same for a receiver of events. */
+    /**
+     * The delivery position of each event receiver, by receiver id. The node that made the delivery writes the record.
+     */
     static final RecordType<Position> EVENT_POSITIONS = positions("alerts/events/");
 
-    /** By id of the node; written by that node. */
+    /** Each node's receivers and problem reports, by node id. Each node writes its own record. */
     static final RecordType<NodeReports> NODES = RecordType.in(
             "alerts/nodes/",
             (node, out) ->
@@ -42,16 +46,19 @@ public final class AlertRecords {
                     in.texts("receivers"),
                     in.objects("reports").stream().map(AlertRecords::report).toList()));
 
-    /** By id of the alert; written by the {@link AlertWriter}. */
+    /** The alerts in the alert log, by alert id. The {@link AlertWriter} node writes these records. */
     static final RecordType<Alert> ALERTS = RecordType.in("alerts/log/", AlertRecords::write, AlertRecords::alert);
 
-    /** The log without its alerts. Each change of the log depends on the revision of this record, so two writers cannot both make one. */
+    /**
+     * The header of the alert log, which holds its counters but not its alerts. Every log change is conditional on this
+     * record's revision, so two concurrent writers cannot both succeed.
+     */
     static final RecordType<AlertLog> HEAD = RecordType.in(
             "alerts/head",
             (log, out) -> out.put("last", log.last()).put("dropped", log.dropped()),
             in -> new AlertLog(in.number("last"), in.number("dropped"), List.of()));
 
-    /** The format of the {@link AlertFile}. It is not replicated. */
+    /** The format of the {@link AlertFile}. This record is local to the node and is not replicated. */
     static final RecordType<LocalAlertState> LOCAL =
             RecordType.in("alerts/local", AlertRecords::writeLocal, AlertRecords::local);
 
@@ -81,7 +88,7 @@ public final class AlertRecords {
                 in -> new Position(in.number("epoch"), in.number("number")));
     }
 
-    /** Returns the stored log. */
+    /** Returns the stored alert log. */
     public static AlertLog log(RecordSnapshot records) {
         List<Alert> alerts = records.all(ALERTS).values().stream()
                 .flatMap(stored -> stored.record().stream())
@@ -90,7 +97,7 @@ public final class AlertRecords {
         return new AlertLog(head.last(), head.dropped(), alerts);
     }
 
-    /** An operator may have deleted the head. */
+    /** Rebuilds the log header from the stored alerts, because an operator may have deleted the header record. */
     private static AlertLog headOf(List<Alert> alerts) {
         long last = alerts.stream().mapToLong(Alert::lastNumber).max().orElse(0);
         return new AlertLog(last, last, List.of());
@@ -100,7 +107,7 @@ public final class AlertRecords {
         return records.find(NODES, node.toString()).orElse(NodeReports.NONE);
     }
 
-    /** Returns the writes that turn the stored log into the next one. */
+    /** Returns the writes that change the stored alert log into {@code next}. */
     static List<KvWrite> writes(RecordSnapshot records, AlertLog stored, AlertLog next) {
         List<KvWrite> writes = new ArrayList<>(List.of(HEAD.writeAt(records.revision(HEAD, ""), "", next)));
         Set<Alert> unchanged = new HashSet<>(stored.alerts());
@@ -148,7 +155,10 @@ public final class AlertRecords {
                 .putIfSet("node", report.node().orElse(""));
     }
 
-    /** A node of a later version may report a code that this one does not know. */
+    /**
+     * Reads a report. An unrecognized problem code, which a node of a later version may have written, is mapped to
+     * {@code UNKNOWN}.
+     */
     private static Report report(RecordFields in) {
         String word = in.text("code");
         ProblemCode code = Stream.of(ProblemCode.values())

@@ -12,11 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Writes the records of alerts. Each write has a condition, and is derived again from the records, so its outcome may be unknown. Thread-safe. */
+/**
+ * Writes alert records to the store. An unknown outcome of a write is harmless, because every write is conditional and
+ * is derived again from the current records. Thread-safe.
+ */
 final class AlertStore {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A refused write is repeated every second. */
+    /**
+     * How long a refused write is reported as a problem. The write is retried every second, so the problem stays
+     * visible as long as writes are refused.
+     */
     private static final Duration REFUSAL_SHOWN = Duration.ofSeconds(10);
 
     private final ControllerContext context;
@@ -26,13 +32,17 @@ final class AlertStore {
 
     private record Refused(String cause, long nanos) {}
 
-    /** @param onDone called on any thread after a write has succeeded */
+    /**
+     * Creates the store.
+     *
+     * @param onDone called on any thread after a write has succeeded
+     */
     AlertStore(ControllerContext context, Runnable onDone) {
         this.context = context;
         this.onDone = onDone;
     }
 
-    /** Submits a change, unless it is empty or an earlier one for this key is pending. */
+    /** Submits a change, unless the change is empty or an earlier write for the same key is still pending. */
     void write(String key, Change change) {
         if (!change.writes().isEmpty() && writing.add(key)) {
             context.store().submit(change.firstTransaction(), WRITE_TIMEOUT, outcome -> written(key, outcome));
@@ -49,7 +59,10 @@ final class AlertStore {
         }
     }
 
-    /** If a write has just succeeded, either this returns true, or {@code onDone} was called. */
+    /**
+     * Returns true if a write is pending. The method is synchronized so that, after a successful write, it returns
+     * false only when {@code onDone} has been called.
+     */
     synchronized boolean isWriting() {
         return !writing.isEmpty();
     }

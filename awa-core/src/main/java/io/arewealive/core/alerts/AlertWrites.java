@@ -25,10 +25,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What one node writes for all: the transitions of alerts with their events, and the deletion of records that are no longer needed. Not thread-safe. */
+/**
+ * Computes the alert writes that one node makes on behalf of the whole cluster: raised and cleared alerts with their
+ * events, and deletions of records that are no longer needed. Not thread-safe.
+ */
 final class AlertWrites {
 
-    /** Since when no node has had each receiver, by the key of its position. That survives a deployment that stops all instances first. */
+    /**
+     * For each stored position whose receiver no node has, the time since which it has been unused, by record key.
+     * Unused positions are deleted only after a delay, so that they survive a deployment that stops all instances
+     * first.
+     */
     private Map<String, Long> unusedSinceNanos = new HashMap<>();
 
     Change next(RecordSnapshot records, ClusterStatus status, EventCorrelator earlier, Changes due, Observation now) {
@@ -42,7 +49,7 @@ final class AlertWrites {
                                 AlertEvents.specific(each, change.events().get(0)))
                         .orElseGet(() -> AlertEvents.of(each, earlier, status.jobs())))
                 .toList();
-        // Delivered alerts are deleted with the next transitions, which saves a write.
+        // Delete delivered alerts only when other alerts are raised or cleared, to save a separate write.
         AlertLog next = changed.pruned(changes.isEmpty() ? 0 : delivered(records), now.time());
         List<KvWrite> writes = new ArrayList<>(next.equals(log) ? List.of() : AlertRecords.writes(records, log, next));
         ofPackages.values().forEach(change -> writes.addAll(change.writes()));

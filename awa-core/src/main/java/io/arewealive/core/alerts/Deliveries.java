@@ -33,7 +33,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Sends pending notifications to the receivers of this node, and stores their positions. Not thread-safe. */
+/**
+ * Sends pending notifications to this node's receivers, and stores each receiver's delivery position. Not thread-safe.
+ */
 final class Deliveries {
     private final ControllerContext context;
     private final AlertStore store;
@@ -57,10 +59,10 @@ final class Deliveries {
     }
 
     /**
-     * Sends what is due.
+     * Sends the notifications and heartbeats that are due.
      *
-     * @param records empty if this node cannot tell what the cluster has stored
-     * @param hasQuorum false also if the status of this node is outdated, or writes are delayed
+     * @param records the current records; empty if this node cannot tell what the cluster has stored
+     * @param hasQuorum true if there is a quorum, this node's status is up to date, and writes are not delayed
      */
     void step(
             List<Receiver> receivers,
@@ -70,7 +72,8 @@ final class Deliveries {
             boolean isLeaving) {
         transmissions.handleResults();
         current = receivers;
-        // The SNMP agent closes before the node, but its unresolved alert must be saved.
+        // Keep the state of a removed receiver while it has an unresolved alert. The SNMP agent closes before the node
+        // does, but its unresolved alert must still be saved.
         states.entrySet()
                 .removeIf(each -> !receivers.contains(each.getKey())
                         && each.getValue().unresolved().isEmpty());
@@ -92,7 +95,7 @@ final class Deliveries {
 
     private ReceiverState addState(Receiver receiver) {
         var state = new ReceiverState(receiver.minimum(), nanos());
-        // A receiver is added again when its settings change.
+        // Drop any old state with the same id, because a receiver is added again when its settings change.
         states.keySet().removeIf(former -> former.id().equals(receiver.id()));
         if (restoredIds.add(receiver.id())) {
             state.restore(restored, receiver.id(), nanos());
@@ -101,7 +104,7 @@ final class Deliveries {
         return state;
     }
 
-    /** Returns what the next process of this node needs to know. */
+    /** Returns the delivery state to save for this node's next startup. */
     LocalAlertState localState(boolean isRunning) {
         Optional<Alert> sent = states.values().stream()
                 .flatMap(state -> state.unresolved().stream())
@@ -120,7 +123,10 @@ final class Deliveries {
                 .toList();
     }
 
-    /** A summary replaces all that its receiver knows, so one of direct alerts also lists the stored ones, as this node last saw them. */
+    /**
+     * Adds the open alerts from the stored log, as this node last saw them, to a summary. A summary replaces everything
+     * that the receiver knows, so even a summary of direct alerts must list the stored alerts too.
+     */
     private Notice withAllOpen(Notice notice, Receiver receiver) {
         if (!(notice instanceof Notice.Summary summary) || receiver.events().isPresent()) {
             return notice;
@@ -148,7 +154,11 @@ final class Deliveries {
                 .orElseGet(() -> new AlertBacklog(log, status.epoch(), receiver.minimum()));
     }
 
-    /** The records can be ahead of the events in the snapshot, and so can a position. */
+    /**
+     * Returns the receiver's backlog and stored position. The result is empty if no position is stored, or if the
+     * position is ahead of the events in the snapshot, which can happen because the records may be newer than the
+     * snapshot.
+     */
     private static Optional<ReceiverState.Stored> stored(
             Receiver receiver, NodeSnapshot snapshot, RecordSnapshot records, int rank) {
         Backlog backlog = backlog(receiver, snapshot, records);
@@ -180,7 +190,7 @@ final class Deliveries {
                 .toList();
     }
 
-    /** Returns whether a message is on its way to a receiver that has accepted the previous one. */
+    /** Returns true if a message is being sent to a receiver that is not currently failing. */
     boolean isSending() {
         return states.values().stream()
                 .anyMatch(each -> each.isSending() && each.failure(nanos()).isEmpty());

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Sends the heartbeats of this node to dead man's switches. Not thread-safe. */
+/**
+ * Sends this node's heartbeats to dead man's switches, which are external monitors that alert when heartbeats stop. Not
+ * thread-safe.
+ */
 final class Heartbeats {
     private final ControllerContext context;
     private final Transmissions transmissions;

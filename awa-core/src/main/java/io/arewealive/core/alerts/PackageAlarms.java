@@ -17,18 +17,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Connects the alerts of packages that no node runs with the records and events of these packages. */
+/** Links the alerts for failover packages that no node is running to the records and events of those packages. */
 record PackageAlarms(RecordSnapshot records, ClusterStatus status, Observation now) {
 
-    /** A new package may wait this long for its preferred node. */
+    /**
+     * The extra delay before a new package is recorded as not running, because the package may be waiting for its
+     * preferred node.
+     */
     private static final Duration NEW_PACKAGE_DELAY = Duration.ofSeconds(5);
 
-    /** Returns whether the alert of a problem would be raised with an event of its package. */
+    /** Returns true if the alert for this problem would be published as an event of the affected package. */
     boolean announces(Report report) {
         return change(report).isPresent();
     }
 
-    /** Returns what the packages of these open alerts still have to record, by the id of the alert. */
+    /** Returns the package record changes and events that are still pending for the given open alerts, by alert id. */
     Map<String, Change> of(List<Alert> open) {
         Map<String, Change> changes = new LinkedHashMap<>();
         open.forEach(alert -> change(alert.report()).ifPresent(change -> changes.put(alert.id(), change)));

@@ -7,29 +7,35 @@ import io.arewealive.status.Severity;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A receiver of alerts that this node has. */
+/** A destination for alerts that is registered on this node. */
 public interface Receiver {
 
     String name();
 
-    /** Returns the name under which its progress is stored. The recipients of one mail receiver have the same name, but different ids. */
+    /**
+     * Returns the id under which this receiver's delivery position is stored. The recipients of one mail receiver have
+     * the same name, but different ids.
+     */
     default String id() {
         return name();
     }
 
-    /** Returns whether it gets a regular {@link Notice.Heartbeat} instead of alerts. */
+    /** Returns true if this receiver gets a periodic {@link Notice.Heartbeat} instead of alerts. */
     default boolean isHeartbeat() {
         return false;
     }
 
-    /** Returns the lowest severity that it asks for. */
+    /** Returns the lowest severity that this receiver wants to get. */
     Severity minimum();
 
-    /** Returns which cluster events it gets in place of the stored alerts; empty if it gets those. */
+    /**
+     * Returns the filter that selects the cluster events for this receiver; empty if the receiver gets the stored
+     * alerts instead of events.
+     */
     default Optional<EventBacklog.Filter> events() {
         return Optional.empty();
     }
 
-    /** Sends a notice, and returns immediately. The result is passed on exactly once, on any thread. */
+    /** Sends a notice asynchronously. The callback receives the result exactly once, on any thread. */
     void send(Notice notice, Consumer<SendResult> then);
 }

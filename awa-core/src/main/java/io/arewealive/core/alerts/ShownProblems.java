@@ -17,22 +17,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Turns the problems that a node observes into those that it shows, so that a console agrees with the alerts, whichever node it asks. */
+/**
+ * Converts the problems that a node observes into the problems that it shows in its status. The goal is that a
+ * monitoring system sees problems that match the alerts, whichever node it polls.
+ */
 public final class ShownProblems {
     private ShownProblems() {}
 
-    /** Returns the status to show; the same object if nothing differs. */
+    /** Returns the status to show. Returns the same instance if no problem needs to change. */
     public static ClusterStatus of(ClusterStatus observed, RecordSnapshot records) {
         List<Problem> problems = new ArrayList<>(observed.problems());
         problems.replaceAll(each -> isHeld(each, observed, records) ? asHeld(each) : each);
-        if (observed.quorum() && records.hasAny(AlertRecords.NODES)) { // without a quorum they may be outdated
+        // add other nodes' reports only with a quorum; otherwise they may be outdated
+        if (observed.quorum() && records.hasAny(AlertRecords.NODES)) {
             Set<List<Object>> shown = new HashSet<>();
             problems.forEach(each -> shown.add(identity(each)));
             ofOtherNodes(observed, records)
                     .filter(each -> shown.add(identity(each)))
                     .forEach(problems::add);
         }
-        if (observed.quorum()) { // otherwise they explain its loss
+        if (observed.quorum()) { // without a quorum, keep the consequences, because they explain its loss
             muteConsequences(problems);
         }
         if (problems.equals(observed.problems())) {
@@ -42,7 +46,10 @@ public final class ShownProblems {
         return observed.with(observed.nodes(), problems);
     }
 
-    /** A console would raise an alarm for each code. */
+    /**
+     * Downgrades a problem to informational if it is a consequence of another listed problem. Otherwise, a monitoring
+     * system would raise a separate alarm for each problem code.
+     */
     private static void muteConsequences(List<Problem> problems) {
         List<List<Object>> causes = problems.stream()
                 .filter(each -> AlertPolicy.isCause(each.code()))
@@ -75,7 +82,8 @@ public final class ShownProblems {
                 .filter(node -> node.state() == NodeState.ONLINE && !node.id().equals(status.viewerId()))
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .map(Report::problem)
-                .filter(problem -> problem.code() != ProblemCode.CLUSTER_OUTAGE); // it is over
+                // omit a past outage, which is no longer a current problem
+                .filter(problem -> problem.code() != ProblemCode.CLUSTER_OUTAGE);
     }
 
     private static List<Object> identity(Problem problem) {

@@ -10,12 +10,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
-/** Passes notices to receivers, and brings their results back to the alert thread. */
+/** Passes notices to receivers, and hands the send results back to the alert thread. */
 final class Transmissions {
     private final LongSupplier nanos;
     private final Runnable wake;
 
-    /** Each receiver has at most one result here. */
+    /**
+     * The callbacks for completed sends, waiting to run on the alert thread. The queue holds at most one entry per
+     * receiver.
+     */
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
 
     Transmissions(LongSupplier nanos, Runnable wake) {

@@ -1,4 +1,4 @@
-/** Turns the problems of the status into alerts, stores these in the cluster, and delivers them to receivers. */
+/** Turns the problems in the status into alerts, stores the alerts in the cluster, and delivers them to receivers. */
 @NullMarked
 package io.arewealive.core.alerts;
 

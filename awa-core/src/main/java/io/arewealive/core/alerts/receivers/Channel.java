@@ -2,11 +2,15 @@ package io.arewealive.core.alerts.receivers;
 
 import io.arewealive.core.alerts.rules.SendResult;
 
-/** The way to one destination. Each call waits a limited time for each response. */
+/**
+ * A transport to one alert destination, such as a webhook or a mail recipient. Every wait for a response has a timeout.
+ */
 interface Channel {
 
     SendResult send(Message message);
 
-    /** Connects without sending a message. The result is {@link SendResult#DELIVERED} if that works. */
+    /**
+     * Tests the connection without sending a message. Returns {@link SendResult#DELIVERED} if the connection succeeds.
+     */
     SendResult connect();
 }

@@ -1,14 +1,17 @@
 package io.arewealive.core.alerts.receivers;
 
-/** Formats a message for chat services that understand Markdown. Text from users is inline code, so it has no markup, link or mention. */
+/**
+ * Formats a message for chat services that understand Markdown. User-supplied text is formatted as inline code, so that
+ * it cannot create markup, links or mentions.
+ */
 final class ChatText {
 
-    /** Leaves room for the words of AWA around the text from users. */
+    /** The number of characters reserved for AWA's own words around the user-supplied text. */
     private static final int RESERVE = 200;
 
     private ChatText() {}
 
-    /** Returns at most this many characters. A summary lists as many alerts as fit. */
+    /** Formats a message with at most {@code limit} characters. A summary lists as many alerts as fit. */
     static String of(Message message, int limit) {
         int part = (limit - RESERVE) / 2;
         var text = new StringBuilder("AWA " + literal(message.cluster(), RESERVE / 2) + ", " + line(message, part));
@@ -33,7 +36,10 @@ final class ChatText {
         return "`" + shortened(withoutTags(text).replace('`', '\''), limit) + "`";
     }
 
-    /** Services evaluate tags such as {@code <!channel>} even in code, and do not agree on how to escape them. */
+    /**
+     * Returns the text on one line, with angle brackets replaced by similar characters. Chat services evaluate tags
+     * such as {@code <!channel>} even in inline code, and have no common way to escape them.
+     */
     static String withoutTags(String text) {
         return Message.oneLine(text).replace('<', '‹').replace('>', '›');
     }

@@ -20,9 +20,15 @@ import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
-/** A receiver of the configuration. It has its own threads, so that it delays no other one. Thread-safe. */
+/**
+ * An alert receiver that is defined in the node's configuration. Each receiver has its own threads, so that it cannot
+ * delay other receivers. Thread-safe.
+ */
 public final class ConfiguredReceiver {
-    /** A second connection gets past a recipient for which the server stalls. Mail providers permit only a few. */
+    /**
+     * The maximum number of concurrent connections. A second connection keeps mail flowing when the server stalls on
+     * one recipient, and mail providers permit only a few connections.
+     */
     private static final int MAX_CONNECTIONS = 2;
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -57,7 +63,10 @@ public final class ConfiguredReceiver {
         destinations.add(new Destination(id, new ReconnectDelay(channel)));
     }
 
-    /** The first recipient continues the position that earlier versions store for all. */
+    /**
+     * Returns the id under which a mail recipient's delivery position is stored. The first recipient uses the plain
+     * receiver name, so that it continues from the position that earlier versions store for all recipients.
+     */
     private String idOf(String recipient) {
         return destinations.isEmpty() ? name() : name() + "." + UUID.nameUUIDFromBytes(recipient.getBytes(UTF_8));
     }
@@ -66,7 +75,10 @@ public final class ConfiguredReceiver {
         return settings.name();
     }
 
-    /** Returns one receiver for each mail recipient, so that each can fall behind alone; otherwise only one. */
+    /**
+     * Returns the destinations of this receiver. A mail receiver has one destination per recipient, so that a failing
+     * recipient does not hold up the others. Any other receiver has a single destination.
+     */
     public List<Receiver> destinations() {
         return List.copyOf(destinations);
     }
@@ -86,7 +98,7 @@ public final class ConfiguredReceiver {
         return Message.test(config.identity().cluster(), name(), threads.node(), clock.instant());
     }
 
-    /** Accepts no further notice, and interrupts the current one. */
+    /** Stops accepting notices, and interrupts any send in progress. */
     public void close() {
         executor.shutdownNow();
     }

@@ -15,13 +15,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A receiver of a management interface. It gets everything as events, also the direct alerts. */
+/**
+ * A receiver that belongs to a management interface, such as the SNMP agent. It gets all notifications as events,
+ * including the direct alerts that a node sends when it cannot store alerts.
+ */
 public final class ExtensionReceiver implements Receiver {
     private final String name;
     private final EventReceiver receiver;
     private final Instant since;
 
-    /** @param since if the cluster does not know the receiver yet, it gets no earlier events */
+    /**
+     * Creates a receiver.
+     *
+     * @param since the time of the earliest event to deliver if the cluster has no position for this receiver yet
+     */
     public ExtensionReceiver(String name, EventReceiver receiver, Instant since) {
         this.name = name;
         this.receiver = receiver;

@@ -2,7 +2,7 @@ package io.arewealive.core.alerts.receivers;
 
 import io.arewealive.core.alerts.rules.SendResult;
 
-/** Sends a GET request, whatever the message. */
+/** A channel that sends a plain GET request as a heartbeat, and ignores the content of the message. */
 record HeartbeatChannel(HttpSender http) implements Channel {
 
     @Override

@@ -17,7 +17,10 @@ import java.util.function.UnaryOperator;
 /** Sends the HTTP requests of a receiver, and classifies their failures. */
 final class HttpSender {
 
-    /** A slow server has the message although the attempt fails, so this waits almost until the next node would send. */
+    /**
+     * The default request timeout. It is almost as long as the delay after which the next node would send, because a
+     * slow server may have received the message even though the request times out.
+     */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(12);
 
     private final Webhook webhook;
@@ -28,7 +31,7 @@ final class HttpSender {
     }
 
     HttpSender(ReceiverSettings settings, InstantSource clock, UnaryOperator<String> masking) {
-        // The validation of the settings has already warned about ignored ones.
+        // Discard warnings about ignored settings, because the settings validation has already reported them.
         var access = new WebhookAccess(DiscordUrl.withConfirmation(settings), clock, (setting, why) -> {});
         this.webhook = new Webhook(access, masking);
         this.timeout = settings.find("timeout").map(Units::duration).orElse(DEFAULT_TIMEOUT);

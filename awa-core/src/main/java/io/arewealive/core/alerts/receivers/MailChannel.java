@@ -14,11 +14,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends each message as an email to one recipient. The end of an alert is a reply to its beginning. */
+/**
+ * Sends each message as an email to one recipient. The email that clears an alert is a reply to the email that raised
+ * it.
+ */
 final class MailChannel implements Channel {
     private static final int MAX_SUBJECT = 160;
 
-    /** Frequent attempts for an address that does not exist could get the mail for the other recipients blocked. */
+    /**
+     * How long to wait before retrying an address that the server has permanently rejected. Frequent attempts could get
+     * the mail for the other recipients blocked.
+     */
     private static final Duration UNKNOWN_ADDRESS_PAUSE = Duration.ofMinutes(10);
 
     private final String receiver;
@@ -82,7 +88,10 @@ final class MailChannel implements Channel {
         return text.replaceAll("[^A-Za-z0-9.-]", "_");
     }
 
-    /** A mail program would decode {@code =?…?=} as an encoded word. */
+    /**
+     * Returns the subject line, shortened if necessary. Breaks up any {@code =?} sequence, because a mail client would
+     * decode {@code =?…?=} as a MIME encoded word.
+     */
     private static String subject(Message message) {
         String subject = Message.oneLine(
                         "AWA " + message.cluster() + ", " + message.headline() + ": " + message.finding())

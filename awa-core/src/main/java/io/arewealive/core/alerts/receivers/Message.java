@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The content of a message, for every kind of receiver.
+ * The content of a notification, independent of the kind of receiver.
  *
- * @param headline words of AWA alone, such as {@code critical} or {@code resolved after 2m 46s}
+ * @param headline a short label that contains no user-supplied text, such as {@code critical} or {@code resolved after
+ *     2m 46s}
  * @param end when and why the alert was cleared
  */
 record Message(
@@ -40,10 +41,13 @@ record Message(
 
     static final String TEST = "test";
 
-    /** The warning about a lost instance ends after ten minutes even if it is still missing. */
+    /**
+     * The age from which a cleared warning about a lost instance is described as "no longer reported" instead of
+     * "resolved". The warning expires after ten minutes even if the instance is still missing.
+     */
     private static final Duration LOSS_EXPIRY = Duration.ofSeconds(590);
 
-    /** How many alerts the text of a summary lists. */
+    /** The maximum number of alerts that the text of a summary lists. */
     private static final int MAX_LISTED = 10;
 
     static Message of(Notice notice, String cluster) {
@@ -111,7 +115,7 @@ record Message(
                 Optional.of(summary));
     }
 
-    /** Returns a message that opens no alert, so that none has to be cleared. */
+    /** Creates a test message. It opens no alert at the receiver, so nothing has to be cleared afterward. */
     static Message test(String cluster, String receiver, String node, Instant now) {
         return new Message(
                 "test-" + now.toEpochMilli(),
@@ -153,7 +157,7 @@ record Message(
         return new Message(id, false, cluster, code, severity, subject, message, remedy, since, headline, end, summary);
     }
 
-    /** Returns this summary with the codes of its alerts in place of their messages. */
+    /** Returns a copy of this summary in which each alert's message is replaced by its problem code. */
     Message withoutTexts() {
         Notice.Summary all = summary.orElseThrow();
         return of(
@@ -181,7 +185,10 @@ record Message(
         return brief;
     }
 
-    /** Returns the alerts that the text of a summary names: the most severe open ones, and then the cleared ones. */
+    /**
+     * Returns the alerts to list in the text of a summary: first the open alerts, most severe first, and then the
+     * cleared alerts.
+     */
     List<Message> listed() {
         return summary.stream()
                 .flatMap(each -> Stream.concat(

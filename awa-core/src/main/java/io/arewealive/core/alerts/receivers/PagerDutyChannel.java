@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sends to the PagerDuty Events API v2. PagerDuty knows no summary, so each alert in one becomes a trigger or a resolve. Thread-safe. */
+/**
+ * Sends alerts to the PagerDuty Events API v2. PagerDuty has no summary message, so each alert in a summary is sent as
+ * a separate trigger or resolve event. Thread-safe.
+ */
 final class PagerDutyChannel implements Channel {
 
     private static final int MAX_SUMMARY = 1_024;
@@ -20,7 +23,10 @@ final class PagerDutyChannel implements Channel {
     private final HttpSender http;
     private final String routingKey;
 
-    /** The latest accepted message of each alert, so that a summary continues after a failure without paging again. */
+    /**
+     * The latest message that PagerDuty has accepted for each alert, by alert id. It lets a partly sent summary resume
+     * after a failure without paging again.
+     */
     private final Map<String, Message> accepted = new LinkedHashMap<>();
 
     PagerDutyChannel(HttpSender http, String routingKey) {
@@ -30,7 +36,7 @@ final class PagerDutyChannel implements Channel {
 
     @Override
     public SendResult send(Message message) {
-        if (message.code().equals(Message.TEST)) { // a resolve alone would show nothing
+        if (message.code().equals(Message.TEST)) { // trigger first, because a resolve alone would show nothing
             SendResult triggered = http.post(trigger(message));
             return triggered.isDelivered() ? http.post(resolve(message)) : triggered;
         }

@@ -5,15 +5,16 @@ import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 
 /**
- * Delays a "no quorum" alert when a receiver becomes reachable again. This node has then probably lost its own network, and will rejoin a cluster
- * that never lost the quorum. The alert is dropped if it does. Thread-safe.
+ * Delays a "no quorum" alert when a receiver becomes reachable again. In that case this node has probably lost its own
+ * network, and is about to rejoin a cluster that never lost its quorum. The alert is dropped if the node does rejoin.
+ * Thread-safe.
  */
 final class ReconnectDelay implements Channel {
 
     private static final Duration GRACE = Duration.ofSeconds(20);
 
     private final Channel channel;
-    /** The id of the alert for which the latest connection has failed. */
+    /** The id of the alert for which the latest connection attempt failed; empty if that attempt succeeded. */
     private volatile String unreachableFor = "";
 
     ReconnectDelay(Channel channel) {

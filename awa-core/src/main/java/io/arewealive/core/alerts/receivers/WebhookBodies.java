@@ -7,15 +7,21 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.spi.JsonProvider;
 import java.util.List;
 
-/** The request bodies for programs and chat services. */
+/** Builds the JSON request bodies for generic webhooks and for chat services. */
 final class WebhookBodies {
 
-    /** Slack and Google Chat show 4,000 characters of a message, and so do all versions of Mattermost. */
+    /**
+     * The maximum length of a chat message. Slack, Google Chat and all versions of Mattermost show at least 4,000
+     * characters.
+     */
     private static final int CHAT_LIMIT = 4_000;
 
     private static final int DISCORD_LIMIT = 2_000;
     private static final int DISCORD_SUPPRESS_EMBEDS = 1 << 2;
-    /** Teams accepts 28 KB. A card has up to twelve lines, and a character up to three bytes. */
+    /**
+     * The maximum length of one line in a Teams card, chosen to stay within Teams' 28 KB limit. A card has up to twelve
+     * lines, and a character takes up to three bytes.
+     */
     private static final int TEAMS_LINE_LIMIT = 600;
 
     private WebhookBodies() {}
@@ -62,7 +68,10 @@ final class WebhookBodies {
                 .toString();
     }
 
-    /** For Mattermost, and for Google Chat, which rejects unknown fields. */
+    /**
+     * Returns a body with only a "text" field. It is used for Mattermost, and for Google Chat, which rejects unknown
+     * fields.
+     */
     static String textOnly(Message message) {
         return JsonProvider.provider()
                 .createObjectBuilder()
@@ -107,7 +116,11 @@ final class WebhookBodies {
                 .toString();
     }
 
-    /** Unlike a TextBlock, a TextRun has no Markdown. It still evaluates date functions, and a workflow evaluates mentions. */
+    /**
+     * Returns one line of a Teams card. The line is a TextRun, because unlike a TextBlock, a TextRun does not render
+     * Markdown. The text is still sanitized, because a TextRun evaluates date functions and a workflow evaluates
+     * mentions.
+     */
     private static JsonObjectBuilder teamsLine(JsonProvider json, String text, String weight) {
         String plain = ChatText.shortened(ChatText.withoutTags(text).replace("{{", "{ { "), TEAMS_LINE_LIMIT);
         JsonObjectBuilder run = json.createObjectBuilder()

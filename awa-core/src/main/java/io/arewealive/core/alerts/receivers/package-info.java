@@ -1,4 +1,4 @@
-/** The configured receivers of alerts, and the texts that they get. */
+/** Implements the configurable alert receivers, and formats the messages that they get. */
 @NullMarked
 package io.arewealive.core.alerts.receivers;
 

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An alert, open or cleared.
+ * An open or cleared alert. Raising and clearing an alert are numbered transitions in the alert log.
  *
- * @param number the number of the transition that raised it
+ * @param number the number of the transition that raised the alert
  */
 public record Alert(String id, long number, Report report, Optional<End> end) {
 
@@ -22,7 +22,10 @@ public record Alert(String id, long number, Report report, Optional<End> end) {
         return report.problem().code() == ProblemCode.NO_QUORUM;
     }
 
-    /** Returns the number of its latest transition. */
+    /**
+     * Returns the number of this alert's latest transition: the transition that cleared it or, if it is open, the
+     * transition that raised it.
+     */
     public long lastNumber() {
         return end.map(End::number).orElse(number);
     }
@@ -32,7 +35,10 @@ public record Alert(String id, long number, Report report, Optional<End> end) {
         return new Alert(id, number, report, Optional.empty());
     }
 
-    /** Returns a part of an id that differs from those before a restore, after which numbers are used again. */
+    /**
+     * Returns the timestamp part of an alert id. The timestamp keeps ids unique after the cluster is restored from a
+     * backup, when transition numbers are reused.
+     */
     static String stamp(Instant time) {
         return Long.toString(time.toEpochMilli(), Character.MAX_RADIX);
     }

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The transitions of alerts, one in each message. A burst or a gap becomes a summary.
+ * The backlog of a receiver that gets alerts. Each raised or cleared alert is normally sent as its own message. After a
+ * burst of changes, or if changes were lost, one summary is sent instead.
  *
- * @param minimum the lowest severity that the receiver asks for
+ * @param minimum the lowest severity that the receiver wants to get
  */
 public record AlertBacklog(AlertLog log, long epoch, Severity minimum) implements Backlog {
 
-    /** More transitions than these at once are a burst. */
+    /** The maximum number of pending transitions that are sent individually. More than this are sent as one summary. */
     private static final int MAX_SINGLE = 5;
 
     @Override
@@ -20,7 +21,10 @@ public record AlertBacklog(AlertLog log, long epoch, Severity minimum) implement
         return new Position(epoch, log.last());
     }
 
-    /** A new receiver needs a summary only if alerts are open. */
+    /**
+     * Returns the position for a new receiver. If any alerts are open, the position has epoch 0, which makes the
+     * receiver get a summary first.
+     */
     @Override
     public Position initial() {
         return new Position(log.open().isEmpty() ? epoch : 0, log.last());

@@ -20,8 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The event of each transition. Alerts have no type of event of their own: a node of an earlier version could not read the log any longer, and
- * a deployment could not be rolled back after an alert.
+ * Creates the cluster event that is published when an alert is raised or cleared.
+ *
+ * <p>Alerts reuse existing event types. With a new event type, nodes of earlier versions could no longer read the log,
+ * so a deployment could not be rolled back after an alert.
  */
 public final class AlertEvents {
     private static final String JOB = "job";
@@ -31,7 +33,7 @@ public final class AlertEvents {
     /**
      * Returns the cluster event for the latest transition of an alert.
      *
-     * @param jobs the present states of the jobs
+     * @param jobs the current states of the jobs
      */
     public static ClusterEventDraft of(Alert alert, EventCorrelator earlier, List<JobStatus> jobs) {
         Optional<String> announcedBy = earlier.typeOfEarlierEvent(alert);
@@ -43,7 +45,10 @@ public final class AlertEvents {
                 .orElseGet(() -> general(alert, announcedBy));
     }
 
-    /** Returns an event of the subject as the one of the latest transition of its alert. */
+    /**
+     * Returns the given subject-specific event, such as a package event, with the alert's details added. The result
+     * serves as the event for the alert's latest transition.
+     */
     public static ClusterEventDraft specific(Alert alert, ClusterEventDraft event) {
         return new ClusterEventDraft(
                 event.type(),
@@ -118,14 +123,20 @@ public final class AlertEvents {
                 announcedBy);
     }
 
-    /** Returns whether an event is the general one of a transition. */
+    /**
+     * Returns true if the event is a generic alert event, as opposed to a job or package event that carries alert
+     * details.
+     */
     static boolean isGeneral(Event event) {
         return AlertDetails.of(event).isPresent()
                 && event.type() != EventType.PACKAGE
                 && !event.details().containsKey(JOB);
     }
 
-    /** Returns an event without a number for an alert that is in no cluster event: a direct one, or one that is sent again. */
+    /**
+     * Returns a local, unnumbered event for an alert that has no cluster event to deliver: a direct alert, or an alert
+     * that is being resent.
+     */
     public static Event unnumbered(Alert alert) {
         ClusterEventDraft draft = general(alert, Optional.empty());
 
@@ -140,7 +151,10 @@ public final class AlertEvents {
                 draft.details());
     }
 
-    /** Returns what a receiver needs that may have missed transitions. */
+    /**
+     * Returns the events for a receiver that may have missed notifications: a resync event, followed by one event for
+     * each open alert.
+     */
     static List<Event> afterGap(List<Alert> open, Instant now) {
         List<Event> events = new ArrayList<>();
         events.add(new Event(

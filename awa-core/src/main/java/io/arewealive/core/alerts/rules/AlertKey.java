@@ -4,14 +4,15 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 
 /**
- * What an alert is about. Problems with the same key are one alert, also on different nodes.
+ * Identifies what an alert is about. Problems with the same key form one alert, even if different nodes report them.
  *
- * <p>One failure can pass through several codes. A crashed instance is {@code node-offline} until its row is deleted, and {@code instance-lost}
- * afterwards. That is no recovery and no new failure, so both have the same key.
+ * <p>One failure can pass through several problem codes. For example, a crashed instance is {@code node-offline} until
+ * its node table entry is deleted, and {@code instance-lost} afterward. That change is neither a recovery nor a new
+ * failure, so both codes have the same key.
  */
 public record AlertKey(ProblemCode code, String subject) {
 
-    /** Stands for the problems beyond a limit. */
+    /** The key of the summary alert, which stands in for the problems that exceed the limit on open alerts. */
     public static final AlertKey SUMMARY = new AlertKey(ProblemCode.MORE_PROBLEMS, "alerts");
 
     /** Returns the key of a problem. */
@@ -25,7 +26,8 @@ public record AlertKey(ProblemCode code, String subject) {
             case PACKAGE_NODE_LOST, PACKAGE_BLOCKED, PACKAGE_FAILED ->
                 new AlertKey(ProblemCode.PACKAGE_NOT_RUNNING, subject);
             case SERVICE_RESTARTED -> new AlertKey(ProblemCode.SERVICE_DOWN, subject);
-            // The tie-breaker usually is the database, and neither can be used while the pool is exhausted.
+            // Use one key for all database problems: the tie-breaker is usually the database, and neither can be used
+            // while the connection pool is exhausted.
             case DATABASE_UNAVAILABLE, DATABASE_BEHIND, POOL_EXHAUSTED, TIE_BREAKER_UNAVAILABLE ->
                 new AlertKey(ProblemCode.DATABASE_UNAVAILABLE, "");
             case KEYS_EXPIRING, CONNECTION_LIMIT, ALERTS_NOT_RECORDED -> new AlertKey(problem.code(), "");

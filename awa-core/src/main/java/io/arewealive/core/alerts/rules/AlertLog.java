@@ -10,7 +10,8 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
- * The open alerts, and the cleared ones that a receiver may still need. Transitions are numbered from 1.
+ * The open alerts, and the cleared alerts that a receiver may still need. Raising or clearing an alert is a transition;
+ * transitions are numbered from 1.
  *
  * @param last the number of the latest transition
  * @param dropped the highest number of a transition that is no longer in the log
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 public record AlertLog(long last, long dropped, List<Alert> alerts) {
     public static final AlertLog EMPTY = new AlertLog(0, 0, List.of());
 
-    /** How long a cleared alert is kept for a receiver that fails. */
+    /** How long a cleared alert is kept for a receiver that has not received it yet. */
     public static final Duration BACKLOG = Duration.ofMinutes(15);
 
     private static final int MAX_CLEARED = 200;
@@ -35,7 +36,10 @@ public record AlertLog(long last, long dropped, List<Alert> alerts) {
         return open().stream().map(Alert::report).toList();
     }
 
-    /** Returns the later transitions in order, each as the alert that resulted from it. */
+    /**
+     * Returns the transitions after the given number, in order. Each transition is represented by the alert as it was
+     * right after that transition.
+     */
     public List<Alert> after(long number) {
         return alerts.stream()
                 .flatMap(each -> each.isOpen() ? Stream.of(each) : Stream.of(each.asRaised(), each))
@@ -49,7 +53,11 @@ public record AlertLog(long last, long dropped, List<Alert> alerts) {
         return with(changes, now, number -> Alert.stamp(now) + "-" + number);
     }
 
-    /** @param ids returns the id of the alert that the transition with a number raises */
+    /**
+     * Returns the log after these changes, with custom ids for the new alerts.
+     *
+     * @param ids returns the id of a new alert, given the number of the transition that raises it
+     */
     AlertLog with(Changes changes, Instant now, LongFunction<String> ids) {
         long number = last;
         List<Alert> next = new ArrayList<>();
@@ -71,9 +79,9 @@ public record AlertLog(long last, long dropped, List<Alert> alerts) {
     }
 
     /**
-     * Returns the log without the cleared alerts that are delivered, too old or too many.
+     * Returns the log without the cleared alerts that have been delivered, are too old, or exceed the size limit.
      *
-     * @param delivered the transition up to which all receivers are informed
+     * @param delivered the number of the last transition that all receivers have received
      */
     public AlertLog pruned(long delivered, Instant now) {
         List<Alert.End> ends = alerts.stream()

@@ -21,14 +21,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which alerts are raised and cleared. It remembers only how long problems have lasted; the caller stores what is open. A decision
- * whose write is lost is therefore made again in the next step, and another node can take over at any time. Not thread-safe.
+ * Decides which alerts are raised and cleared. The tracker remembers only how long problems have lasted; the caller
+ * stores the open alerts. Therefore, if the write of a decision is lost, the next step makes the decision again, and
+ * another node can take over at any time. Not thread-safe.
  */
 public final class AlertTracker {
-    /** How long a problem must be absent before its alert is cleared. This also bridges the gap between two codes of one failure. */
+    /**
+     * How long a problem must be absent before its alert is cleared. The delay also bridges the gap when one failure
+     * changes from one problem code to another.
+     */
     public static final Duration SETTLE = Duration.ofSeconds(5);
 
-    /** A service in a crash loop runs for a moment after each restart, which is no recovery. */
+    /**
+     * How long a service in a crash loop must stay up before its alert is cleared. Such a service runs briefly after
+     * each restart, which is not a recovery.
+     */
     private static final Duration SETTLE_IN_CRASH_LOOP = Duration.ofMinutes(1);
 
     private static final Comparator<Report> MOST_SEVERE_FIRST = Comparator.comparing(Report::severity)
@@ -46,9 +53,10 @@ public final class AlertTracker {
     /**
      * Creates a tracker.
      *
-     * @param isResponsible selects the problems that it observes
-     * @param maxOpen the problems beyond this number are one summary
-     * @param warmUp for how long after the first step nothing is cleared, because a problem of the previous process may not have recurred yet
+     * @param isResponsible selects the problems that this tracker handles
+     * @param maxOpen the maximum number of individual open alerts; further problems are combined into one summary alert
+     * @param warmUp how long after the first step no alert is cleared, because a problem that the previous process
+     *     reported may not have recurred yet
      */
     public AlertTracker(Predicate<AlertPolicy> isResponsible, int maxOpen, Duration warmUp) {
         this.isResponsible = isResponsible;
@@ -56,16 +64,20 @@ public final class AlertTracker {
         this.warmUp = warmUp;
     }
 
-    /** Records that this node cannot tell what is wrong. Holds continue, but the first observations afterwards change nothing. */
+    /**
+     * Records that this node currently cannot observe the cluster's problems. Hold timers keep running. When
+     * observations resume, no alert with a hold time is raised and no alert is cleared until the problems have been
+     * observed for a while again.
+     */
     public void cannotTell() {
         observesSinceNanos = OptionalLong.empty();
         absentSinceNanos.clear();
     }
 
     /**
-     * Returns the changes that are due.
+     * Returns the alerts that are due to be raised or cleared.
      *
-     * @param held the problems of single nodes, which have already outlasted their hold there
+     * @param held the problems that individual nodes have reported, whose hold time has already expired on those nodes
      * @param open the open alerts
      * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */
@@ -108,7 +120,10 @@ public final class AlertTracker {
         return new Changes(cleared, raised);
     }
 
-    /** A node that has just regained the quorum still sees problems that are about to disappear. */
+    /**
+     * Returns true if this node resumed observing too recently to raise an alert that has a hold time. A node that has
+     * just regained the quorum still sees problems that are about to disappear.
+     */
     private boolean isTooEarlyToJudge(Report report, Observation now) {
         boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
         return hasHold
@@ -116,7 +131,7 @@ public final class AlertTracker {
                         < now.notifyHold().toNanos();
     }
 
-    /** Returns the most severe report of each key, and the most severe keys first. */
+    /** Returns the most severe report for each key, ordered from the most to the least severe. */
     private static Map<AlertKey, Report> byKey(Stream<Report> reports) {
         Map<AlertKey, Report> byKey = new LinkedHashMap<>();
         reports.sorted(MOST_SEVERE_FIRST).forEach(each -> byKey.putIfAbsent(each.key(), each));
@@ -127,7 +142,10 @@ public final class AlertTracker {
         return other.severity().compareTo(one.severity()) > 0 ? other : one;
     }
 
-    /** Removes the reports for which there is no room, and returns their summary. */
+    /**
+     * Removes the new reports that exceed the limit on open alerts from {@code due}, and returns one summary report for
+     * them.
+     */
     private static Optional<Report> summarize(
             Map<AlertKey, Report> due, Map<AlertKey, Report> open, long room, Instant now) {
         List<Report> rest = due.values().stream()

@@ -7,13 +7,14 @@ import io.arewealive.status.NodeStatus;
 import java.util.Optional;
 
 /**
- * Selects the node that writes the transitions of alerts: the Raft leader, or the first upgraded node while that runs an earlier version. Each
- * write has a condition, so it does no harm if two nodes disagree about this.
+ * Selects the node that writes raised and cleared alerts to the store. The writer is the Raft leader or, while the
+ * leader runs an earlier version, the first upgraded node. Every write is conditional, so it does no harm if two nodes
+ * both consider themselves the writer.
  */
 public final class AlertWriter {
     private AlertWriter() {}
 
-    /** Returns whether the viewer of this status writes. */
+    /** Returns true if the node that reported this status is the alert writer. */
     public static boolean isViewer(ClusterStatus status) {
         Optional<String> writer = isLeaderEarlier(status)
                 ? status.nodes().stream()
@@ -24,7 +25,7 @@ public final class AlertWriter {
         return writer.equals(Optional.of(status.viewer()));
     }
 
-    /** Returns whether the Raft leader is known to run a version that publishes no events of alerts. */
+    /** Returns true if the Raft leader is known to run an earlier version that does not publish alert events. */
     public static boolean isLeaderEarlier(ClusterStatus status) {
         return status.nodes().stream()
                 .filter(node -> status.leader().equals(Optional.of(node.name())))

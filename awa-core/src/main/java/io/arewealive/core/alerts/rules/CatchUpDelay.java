@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Keeps a node that has just returned from sending what the others have already delivered. It learns of their alerts a moment before it learns
- * of the deliveries. Not thread-safe.
+ * Delays deliveries on a node that has just caught up with the cluster, so that it does not resend what other nodes
+ * have already delivered. Such a node learns of new alerts a moment before it learns that they were delivered. Not
+ * thread-safe.
  */
 public final class CatchUpDelay {
 
-    /** Both the shortest interruption that counts, and the delay after it. */
+    /** The length of the delay. It is also the shortest interruption that triggers a delay. */
     private static final long NANOS = Duration.ofSeconds(3).toNanos();
 
     private OptionalLong currentNanos = OptionalLong.empty();
@@ -18,7 +19,7 @@ public final class CatchUpDelay {
 
     /** Returns whether the delay has passed. Call this at least once a second while the node is in sync. */
     public boolean hasPassed(long nowNanos) {
-        // A running delay is not extended, so that a node that keeps stalling still sends.
+        // Do not extend a delay that is already running, so that a node that keeps stalling still gets to send.
         if (currentNanos.isEmpty() || (hasPassed && nowNanos - currentNanos.getAsLong() > NANOS)) {
             returnedNanos = nowNanos;
         }

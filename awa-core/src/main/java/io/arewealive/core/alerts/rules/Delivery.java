@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides when this node sends to one receiver from one {@link Backlog}. Not thread-safe.
+ * Decides when this node sends entries from one {@link Backlog} to one receiver. Not thread-safe.
  *
- * <p>No node holds a lease for this, because a duplicate is better than a missed message. The nodes that have the receiver are ranked, and each
- * waits the longer the further back it is. For example, the second one sends if the stored position has not advanced for 15 s, whether the first
- * one hangs or cannot reach the receiver.
+ * <p>No lease guards the sending, because a duplicate is better than a missed message. Instead, the nodes that have the
+ * receiver are ranked, and each node waits longer than the node before it. For example, the second node sends if the
+ * stored position has not advanced for 15 s, whether the first node is hung or cannot reach the receiver.
  */
 public final class Delivery {
     private static final long STANDBY_NANOS = Duration.ofSeconds(15).toNanos();
@@ -21,10 +21,13 @@ public final class Delivery {
     private OptionalLong waitsSinceNanos = OptionalLong.empty();
     private Instant waitsSince = Instant.EPOCH;
 
-    /** A notice, and the position after it. */
+    /** A notice to send, and the receiver's position after the notice has been delivered. */
     public record Step(Notice notice, Position next) {}
 
-    /** Takes the position that the cluster has stored. This node is ahead of it until its own write has been applied. */
+    /**
+     * Adopts the position that the cluster has stored, unless this node's own position is ahead. The own position is
+     * ahead after a delivery, until this node's write has been applied.
+     */
     void follow(Position now, Backlog backlog) {
         if (!stored.equals(Optional.of(now))) {
             stored = Optional.of(now);
@@ -39,7 +42,7 @@ public final class Delivery {
         }
     }
 
-    /** Returns the position to store, if the cluster lacks it. */
+    /** Returns this node's position if it still has to be written to the store. */
     Optional<Position> unstored(Position now) {
         return position.filter(own -> !own.equals(now) && stored.equals(Optional.of(now)));
     }
@@ -51,7 +54,7 @@ public final class Delivery {
     /**
      * Returns what to send now, if anything.
      *
-     * @param rank the number of online nodes with this receiver that come before this one
+     * @param rank the number of online nodes that have this receiver and rank before this node
      * @param allowance how many messages may be sent now; at least 1
      */
     Optional<Step> next(Backlog backlog, int rank, long allowance, long nowNanos, Instant now) {

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The alerts of a node that can store none, because it has no quorum or the writes are stalled. Whatever else is wrong
- * in that state is its cause or its consequence, so there is one alert, which names the cause. Not thread-safe.
+ * Tracks the direct alerts, which a node sends by itself when it cannot store alerts because it has no quorum or writes
+ * are stalled. Any other problem in that state is a cause or a consequence of it, so there is a single alert, which
+ * names the cause. Not thread-safe.
  */
 public final class DirectAlerts {
     private static final int MAX_CAUSES = 2;
@@ -36,19 +37,27 @@ public final class DirectAlerts {
     private boolean hasHadQuorum;
     private String lastSharedId = "";
     private final Set<NodeId> observers = new HashSet<>();
-    /** The number of the latest cluster event when each loss of the quorum was raised, by the id of its alert. */
+    /**
+     * For each quorum-loss alert, the number of the latest cluster event at the time the alert was raised, by alert id.
+     */
     private final Map<String, Long> lastEvents = new HashMap<>();
 
     private final Set<String> falseAlarms = new HashSet<>();
     private boolean isRestored;
 
-    /** Continues an alert that the previous process has sent. It stays open at least until this node has a quorum. */
+    /**
+     * Restores an open alert that this node's previous process has sent. The alert stays open at least until this node
+     * has a quorum.
+     */
     public void restore(Alert alert) {
         log = new AlertLog(1, 0, List.of(new Alert(alert.id(), 1, alert.report(), Optional.empty())));
         isRestored = true;
     }
 
-    /** Finds the losses of the quorum that only this node has observed. Call this after each {@link #step}. */
+    /**
+     * Identifies false alarms: quorum losses that only this node observed, while the other nodes kept the quorum. Call
+     * this after each {@link #step}.
+     */
     public void findFalseAlarms(ClusterStatus status, List<Event> events, Duration hold) {
         Set<String> ids = log.alerts().stream().map(Alert::id).collect(Collectors.toSet());
         lastEvents.keySet().retainAll(ids);
@@ -68,30 +77,33 @@ public final class DirectAlerts {
     }
 
     /**
-     * Returns the alerts as one receiver should get them.
+     * Returns the direct alerts, together with the facts that decide whether this node sends them to one receiver.
      *
-     * @param sendersBefore the online nodes with that receiver that come before this one
+     * @param sendersBefore the online nodes that have that receiver and rank before this node
      */
     public DirectDelivery.Input inputFor(List<NodeId> sendersBefore, boolean hasQuorum) {
-        // A node that has joined since the latest alert knows nothing of it.
+        // Defer only to nodes that observed the latest alert, because a node that has joined since then does not know
+        // about it.
         boolean isFirst = sendersBefore.stream().noneMatch(observers::contains);
         return new DirectDelivery.Input(
                 log, isFirst, hasQuorum ? new HashSet<>(lastEvents.keySet()) : Set.of(), new HashSet<>(falseAlarms));
     }
 
     /**
-     * Evaluates the status.
+     * Raises or clears direct alerts based on the status.
      *
-     * @param logEnd names the end of the replicated log as this node has applied it. Nodes that lose the quorum together agree on it, and so on the
-     *     id of their alert
-     * @param isReportedByCluster whether the cluster has a quorum without this node, and raises an alert about it
+     * @param logEnd an identifier for the end of the replicated log as this node has applied it. Nodes that lose the
+     *     quorum together compute the same identifier, and therefore the same alert id
+     * @param isReportedByCluster whether the cluster has a quorum without this node, and raises its own alert about
+     *     this node
      */
     public void step(ClusterStatus status, Observation now, String logEnd, boolean isReportedByCluster) {
         noteQuorum(status);
         if (isRestored && !hasHadQuorum) {
             return;
         }
-        // A node that starts waits for the others, as after a power failure.
+        // Use a longer hold time until the first quorum, because a starting node must wait for the others, for example
+        // after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
         var observation =
                 new Observation(problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());
@@ -110,12 +122,18 @@ public final class DirectAlerts {
                 .pruned(0, now.time());
     }
 
-    /** The others lack the quorum or see the stall, too, or find this node offline. Only the writer learns that the store has refused an alert. */
+    /**
+     * Returns true if the other nodes observe this problem too: they also lack the quorum, see the write stall, or find
+     * this node offline. In contrast, only the alert writer learns that the store has refused an alert.
+     */
     private static boolean isObservedByOthers(Report report) {
         return report.key().code() == ProblemCode.NO_QUORUM;
     }
 
-    /** Takes a status between two steps, in which a new node may have had its quorum. */
+    /**
+     * Records whether the status has a quorum. Also called between steps, so that a new node's brief first quorum is
+     * not missed.
+     */
     public void noteQuorum(ClusterStatus status) {
         hasHadQuorum |= status.quorum();
     }
@@ -126,7 +144,10 @@ public final class DirectAlerts {
         return isShared ? logEnd : Alert.stamp(now) + "-d" + number;
     }
 
-    /** Returns how the nodes that have applied the log up to here name its end. */
+    /**
+     * Returns an identifier for the end of the replicated log. All nodes that have applied the log up to the same point
+     * get the same identifier.
+     */
     public static String logEnd(Instant lastEvent, long applied) {
         return Alert.stamp(lastEvent) + "-q" + applied;
     }
@@ -144,7 +165,10 @@ public final class DirectAlerts {
         return problems;
     }
 
-    /** Keeps the alert of a lost quorum open if the quorum returns, but no write completes. */
+    /**
+     * Treats delayed writes as a critical stall, so that a quorum-loss alert stays open if the quorum returns but no
+     * write completes.
+     */
     private static Problem delayAsStall(Problem problem) {
         return problem.code() == ProblemCode.WRITES_STALLED
                 ? new Problem(problem.code(), Severity.CRITICAL, problem.subject(), problem.message(), problem.remedy())
@@ -172,14 +196,21 @@ public final class DirectAlerts {
                 causes.get(causes.size() - 1).remedy()));
     }
 
-    /** The message of a disk problem does not name its node. */
+    /**
+     * Returns the message for a cause of a missing quorum. Adds the node name for another node's disk problem, because
+     * that message does not name the node.
+     */
     private static String describe(Problem cause, ClusterStatus status) {
         boolean isOfOtherNode =
                 cause.code() == ProblemCode.LOG_NOT_WRITABLE && !cause.subject().equals(status.viewer());
         return isOfOtherNode ? "no quorum without " + cause.subject() + ": " + cause.message() : cause.message();
     }
 
-    /** Work on the network of a node cuts it off. If the others have lost the quorum, too, they report that. */
+    /**
+     * Returns true if this node is in maintenance and sees no other node online. Its alert is then muted, because
+     * network maintenance can partition a node. If the other nodes have lost the quorum too, they report that
+     * themselves.
+     */
     private static boolean isAloneInMaintenance(ClusterStatus status) {
         List<NodeStatus> online = online(status).toList();
         return online.size() == 1 && online.get(0).maintenance().isPresent();

@@ -15,22 +15,24 @@ public final class DirectDelivery {
 
     private final Severity minimum;
     private final Delivery delivery = new Delivery();
-    /** The alerts that the receiver may consider open, by id. */
+    /** The alerts that the receiver may still consider open, by id. */
     private final Map<String, Alert> sent = new LinkedHashMap<>();
 
     private AlertBacklog backlog;
     private Set<String> inDoubt = Set.of();
-    /** The transitions up to this one were left to another node. */
+    /**
+     * The number of the last transition that this node does not send, for example because it was left to another node.
+     */
     private long skipped;
 
     private boolean isSender;
 
     /**
-     * The direct alerts of this node.
+     * This node's direct alerts, and the facts that decide whether to send them.
      *
-     * @param isFirst whether no online node that knows them, and has this receiver, comes before this one
+     * @param isFirst whether this node ranks first among the online nodes that know these alerts and have this receiver
      * @param inDoubt the ids of the alerts that may turn out to be false alarms, now that the quorum is back
-     * @param falseAlarms the ids of the losses of the quorum during which the other nodes kept it
+     * @param falseAlarms the ids of the quorum-loss alerts during which the other nodes kept the quorum
      */
     public record Input(AlertLog log, boolean isFirst, Set<String> inDoubt, Set<String> falseAlarms) {}
 
@@ -39,14 +41,17 @@ public final class DirectDelivery {
         this.backlog = new AlertBacklog(AlertLog.EMPTY, EPOCH, minimum);
     }
 
-    /** Notes that the previous process has sent the alert of {@link DirectAlerts#restore}. */
+    /** Records that the previous process has already sent the alert that {@link DirectAlerts#restore} restores. */
     void restore(Alert alert) {
         sent.put(alert.id(), alert);
         skipped = 1;
         isSender = true;
     }
 
-    /** A node that has been the first one at any time of an outage sends all its messages, so that no alert stays without its recovery. */
+    /**
+     * Updates the backlog from the current direct alerts. Once this node has ranked first at any time during an outage,
+     * it sends all messages for that outage, so that every alert is followed by its recovery message.
+     */
     void follow(Input input) {
         AlertLog log = input.log();
         List<Alert> wanted = log.alerts().stream()
@@ -83,7 +88,7 @@ public final class DirectDelivery {
         step.notice().transitions().stream().filter(alert -> !alert.isOpen()).forEach(alert -> sent.remove(alert.id()));
     }
 
-    /** Returns the latest alert whose recovery the receiver still needs. */
+    /** Returns the latest sent alert for which the receiver has not yet received a recovery message. */
     Optional<Alert> unresolved() {
         return sent.values().stream().reduce((earlier, later) -> later);
     }

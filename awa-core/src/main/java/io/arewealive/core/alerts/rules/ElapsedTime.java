@@ -2,7 +2,7 @@ package io.arewealive.core.alerts.rules;
 
 import java.time.Duration;
 
-/** Formats a duration for people, such as {@code 2m 46s}. */
+/** Formats a duration in a human-readable form, such as {@code 2m 46s}. */
 public final class ElapsedTime {
 
     private ElapsedTime() {}

@@ -2,20 +2,20 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.status.ProblemCode;
 
-/** Why an alert was cleared. The words are stored. */
+/** Why an alert was cleared. The constant names are persisted; do not rename them. */
 public enum EndReason {
     /** No node reports the problem any longer. */
     ENDED,
-    /** The problem has become information, because maintenance or a known cause explains it. */
+    /** The problem was downgraded to informational, because maintenance or a known cause explains it. */
     MUTED,
     /** An operator has paused the job. */
     PAUSED,
-    /** No instance has the job. */
+    /** The job is no longer registered on any instance. */
     REMOVED,
     /** A critical alert replaces this warning. */
     ESCALATED;
 
-    /** Returns what has happened to the alert, for people. */
+    /** Returns a human-readable description of what happened to the alert. */
     public String text() {
         return switch (this) {
             case ENDED -> "cleared";
@@ -26,7 +26,10 @@ public enum EndReason {
         };
     }
 
-    /** Returns the reason if only information with this code remains of a problem. */
+    /**
+     * Returns the reason for clearing an alert whose problem is still reported with the given code, but only as
+     * informational.
+     */
     static EndReason ofInformation(ProblemCode code, boolean isClusterInMaintenance) {
         if (isClusterInMaintenance && code != ProblemCode.JOB_PAUSED) {
             return MUTED;

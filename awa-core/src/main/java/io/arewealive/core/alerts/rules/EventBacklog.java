@@ -8,22 +8,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The cluster events that one receiver accepts, in batches. After a gap it also gets the open alerts.
+ * The backlog of a receiver that gets cluster events, which are delivered in batches. If events were lost, the receiver
+ * also gets the open alerts again.
  *
  * @param events the latest cluster events, without gaps
- * @param isLeaderEarlier whether the Raft leader runs a version that sends all events itself, except for the general ones of alerts
+ * @param isLeaderEarlier whether the Raft leader runs an earlier version that delivers all events itself, except for
+ *     the generic alert events
  */
 public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter filter, boolean isLeaderEarlier)
         implements Backlog {
     private static final int MAX_BATCH = 64;
 
-    /** A position is stored after so many events that the receiver has not asked for, before it would look like a gap. */
+    /**
+     * The number of filtered-out events after which the receiver's position is advanced anyway. Otherwise, the position
+     * would fall behind the retained events and look like a gap.
+     */
     private static final int MAX_SKIPPED = 1_024;
 
     /**
-     * The events that a receiver asks for.
+     * Selects the events that a receiver gets.
      *
-     * @param since a new receiver gets no earlier ones
+     * @param since the time of the earliest event that a new receiver gets
      */
     public record Filter(Predicate<Event> accepts, Instant since) {}
 

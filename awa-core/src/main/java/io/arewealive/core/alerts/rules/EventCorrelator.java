@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Matches an alert to the event that has already reported the same change, so that listeners are not paged twice. For example, "db-3 is
- * offline" is an event of its own, so the event of the alert that follows is only information. All versions must match events alike.
+ * Matches an alert to an event that has already reported the same change, so that listeners are not paged twice. For
+ * example, "db-3 is offline" is published as its own event, so the alert event that follows is only informational. All
+ * versions must match events in the same way.
  *
  * @param events the latest cluster events
  */
 public record EventCorrelator(List<Event> events) {
 
-    /** How much later than its event a problem may be observed. */
+    /** The maximum expected delay between an event and the first observation of the corresponding problem. */
     private static final Duration OBSERVATION_DELAY = Duration.ofSeconds(10);
 
     /** Returns whether a warning or critical event has reported this problem. */
@@ -26,8 +27,9 @@ public record EventCorrelator(List<Event> events) {
     }
 
     /**
-     * Returns whether the subject's last report on itself is this failure. That remains true after its alert was muted, so the failure needs no
-     * further confirmation when the maintenance ends.
+     * Returns true if the subject's latest own event, not counting alert events, reports a failure at least as severe
+     * as this problem. That remains true after the alert was muted, so the failure needs no further confirmation when
+     * the maintenance is over.
      */
     public boolean hasUnresolvedFailure(Report report) {
         return eventsAbout(report).stream()
@@ -37,7 +39,9 @@ public record EventCorrelator(List<Event> events) {
                 .isPresent();
     }
 
-    /** Returns the type of the event that has reported the latest transition of an alert, if there is one. */
+    /**
+     * Returns the type of the event that has already reported the alert's latest transition, if there is such an event.
+     */
     Optional<String> typeOfEarlierEvent(Alert alert) {
         if (AlertPolicy.of(alert.report().problem().code()).events() == EventFamily.LOCAL) {
             return Optional.of(AlertDetails.LOCAL);
@@ -46,7 +50,10 @@ public record EventCorrelator(List<Event> events) {
                 .map(event -> event.type().id());
     }
 
-    /** An event matches if it is about as recent as the problem, or if it is the latest event about the subject. */
+    /**
+     * Returns the event that has already reported this problem. An event matches if it is about as recent as the
+     * problem, or if it is the latest event about the subject.
+     */
     private Optional<Event> failureEvent(Report report) {
         List<Event> about = eventsAbout(report);
         Instant begin = report.since().minus(OBSERVATION_DELAY);
@@ -59,7 +66,7 @@ public record EventCorrelator(List<Event> events) {
             Optional<AlertDetails> alert = AlertDetails.of(event);
             if (alert.filter(each -> each.code().equals(report.problem().code().word()))
                     .isPresent()) {
-                break; // earlier events belong to that alert
+                break; // stop: older events belong to that previous alert
             }
             if (alert.isEmpty() && event.severity().compareTo(report.severity()) >= 0) {
                 return Optional.of(event);
@@ -68,7 +75,10 @@ public record EventCorrelator(List<Event> events) {
         return Optional.empty();
     }
 
-    /** An alert that was raised by the general event is also cleared by it. */
+    /**
+     * Returns the subject's own event that has already reported the recovery. The result is empty for an alert that
+     * only the generic alert event reported, because the generic event must then also report that it is cleared.
+     */
     private Optional<Event> recoveryEvent(Alert alert) {
         boolean isRaisedSpecifically = false;
         Optional<Event> last = Optional.empty();

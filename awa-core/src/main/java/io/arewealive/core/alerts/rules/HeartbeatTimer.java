@@ -21,9 +21,9 @@ public final class HeartbeatTimer {
     }
 
     /**
-     * Returns whether to send now. The caller reports the outcome.
+     * Returns true if a heartbeat should be sent now. The caller must then report the outcome.
      *
-     * @param isSender whether the cluster has a quorum, and it is the turn of this node
+     * @param isSender whether the cluster has a quorum and this node is the responsible sender
      */
     public boolean begins(boolean isSender, long nowNanos) {
         if (!isSender) {
@@ -49,7 +49,10 @@ public final class HeartbeatTimer {
         return failure;
     }
 
-    /** Returns whether a node could stop sending without reporting it, because it is muted or cannot follow the log. */
+    /**
+     * Returns true if a node could stop sending heartbeats without reporting a problem, because the node is in
+     * maintenance or cannot follow the log.
+     */
     public static boolean mayFailSilently(NodeStatus node, ClusterStatus status) {
         return node.maintenance().isPresent()
                 || status.problems().stream()

@@ -13,21 +13,28 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Measures how long problems have lasted, and reports the problems that have outlasted their hold. Not thread-safe. */
+/**
+ * Measures how long problems have lasted, and reports the problems whose hold time has expired. The hold time is how
+ * long a problem must last before it raises an alert. Not thread-safe.
+ */
 final class HoldTimers {
 
-    /** Without an event of its own, a subject may merely be starting, or the node that probes it may be restarting. */
+    /**
+     * The extra hold time for a problem whose subject has not published its own failure event. Such a subject may just
+     * be starting, or the node that probes it may be restarting.
+     */
     private static final Duration EXTRA_HOLD = AlertPolicy.Hold.RESTART.with(Duration.ZERO);
 
     private Map<Threshold, Start> running = new HashMap<>();
 
-    /** A key that is reported with at least this severity. */
+    /** Identifies a timer, which measures how long an alert key has been reported with at least this severity. */
     private record Threshold(AlertKey key, Severity severity) {}
 
     private record Start(long nanos, Instant time) {}
 
     /**
-     * Returns the problems whose hold has expired. An open warning becomes critical only when that severity has outlasted the hold, too.
+     * Returns the problems whose hold time has expired. An open warning becomes critical only when the problem has also
+     * been critical for the whole hold time.
      *
      * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node with receivers keeps in its data directory for its next start.
+ * The alert state that a node with receivers saves in its data directory for its next startup.
  *
- * @param isRunning false after a clean stop, unless an earlier crash is still unexamined
- * @param sent the direct alert that has been sent, but not its recovery
- * @param sentTo the ids of the receivers that have this alert
+ * @param isRunning false after a clean shutdown, unless an earlier crash has not been examined yet
+ * @param sent the direct alert that was sent but whose recovery message was not
+ * @param sentTo the ids of the receivers that have received that alert
  * @param awaitingSummary the ids of the receivers for which messages were skipped
  */
 public record LocalAlertState(

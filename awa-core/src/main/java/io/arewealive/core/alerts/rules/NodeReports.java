@@ -5,10 +5,10 @@ import io.arewealive.status.NodeStatus;
 import java.util.List;
 
 /**
- * What one node contributes to the alerts.
+ * The data that one node contributes to alerting.
  *
- * @param receivers the names of the receivers in its configuration
- * @param reports the problems that only it knows
+ * @param receivers the ids of the node's receivers
+ * @param reports the problems that only this node knows
  */
 public record NodeReports(List<String> receivers, List<Report> reports) {
     public static final NodeReports NONE = new NodeReports(List.of(), List.of());
@@ -18,7 +18,10 @@ public record NodeReports(List<String> receivers, List<Report> reports) {
         reports = List.copyOf(reports);
     }
 
-    /** Returns the reports as the cluster sees them: with the name of their node, and as information if its maintenance mutes them. */
+    /**
+     * Returns the reports as the cluster sees them: labeled with the node's name, and downgraded to informational if
+     * the node's maintenance mutes them.
+     */
     public List<Report> from(NodeStatus node) {
         return reports.stream().map(each -> from(node, each)).toList();
     }

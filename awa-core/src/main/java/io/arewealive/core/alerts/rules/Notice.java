@@ -7,15 +7,15 @@ import java.util.List;
 /** One message to a receiver. */
 public sealed interface Notice {
 
-    /** Returns the alerts that it raises or clears. */
+    /** Returns the alerts that this notice raises or clears. */
     default List<Alert> transitions() {
         return List.of();
     }
 
-    /** The cluster has a quorum. */
+    /** A periodic signal that the cluster has a quorum. */
     record Heartbeat() implements Notice {}
 
-    /** An alert was raised, or cleared. */
+    /** A notice that one alert was raised or cleared. */
     record Transition(Alert alert) implements Notice {
         @Override
         public List<Alert> transitions() {
@@ -23,14 +23,15 @@ public sealed interface Notice {
         }
     }
 
-    /** Cluster events, for a receiver that asks for them. */
+    /** A batch of cluster events, for a receiver that subscribes to events. */
     record Events(List<Event> events) implements Notice {}
 
     /**
-     * The open alerts, in place of many or lost transitions.
+     * A list of the open alerts, sent instead of individual notices when there are too many transitions or some were
+     * lost.
      *
-     * @param transitions those that it replaces, as far as they are known
-     * @param isComplete whether these are all since the previous message
+     * @param transitions the transitions that this summary replaces, as far as they are known
+     * @param isComplete whether {@code transitions} contains all transitions since the previous message
      */
     record Summary(String id, Instant time, List<Alert> transitions, List<Alert> open, boolean isComplete)
             implements Notice {}

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What is wrong now, as one node observes it.
+ * The current problems, as one node observes them.
  *
- * @param notifyHold the shortest hold
- * @param nanos the monotonic clock of that node
- * @param time the time of the cluster
+ * @param notifyHold the minimum time that a problem with a hold time must last before it raises an alert
+ * @param nanos the node's monotonic clock
+ * @param time the cluster time
  */
 public record Observation(List<Problem> problems, Duration notifyHold, long nanos, Instant time) {}

@@ -16,10 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reports afterwards that all nodes were down, which no node could report at the time. Not thread-safe. */
+/**
+ * Reports, after the cluster has come back, that all nodes were down. No node could report that at the time. Not
+ * thread-safe.
+ */
 public final class OutageReport {
 
-    /** The new leader needs a moment to publish the gap, and this node to learn the uptimes of the others. */
+    /**
+     * How long to wait after the first quorum before looking for an outage. The new leader needs a moment to publish
+     * the quorum gap, and this node needs a moment to learn the uptimes of the other nodes.
+     */
     private static final Duration DELAY = Duration.ofSeconds(3);
 
     private static final Duration END = Duration.ofSeconds(15);
@@ -28,13 +34,20 @@ public final class OutageReport {
     private final long startNanos;
     private OptionalLong quorumSinceNanos = OptionalLong.empty();
 
-    /** @param hasCrashed whether the previous process of this node exited without a clean stop */
+    /**
+     * Creates the report.
+     *
+     * @param hasCrashed whether the previous process of this node exited without a clean shutdown
+     */
     public OutageReport(boolean hasCrashed, long startNanos) {
         this.hasCrashed = hasCrashed;
         this.startNanos = startNanos;
     }
 
-    /** Returns the problem, for a few seconds after this process has first had a quorum. */
+    /**
+     * Returns the outage problem if all nodes were down. The problem is returned only for a few seconds after this
+     * process first has a quorum.
+     */
     public Optional<Problem> find(ClusterStatus status, List<Event> events, long nanos, Instant now) {
         if (!hasCrashed || !status.quorum() || !status.synced()) {
             return Optional.empty();
@@ -54,12 +67,15 @@ public final class OutageReport {
                 .map(gap -> Mutes.of(status).apply(problem(gap)));
     }
 
-    /** Returns whether a crash is still unexamined, so that the next process must know of it, too. */
+    /**
+     * Returns true if the previous process crashed and this process has not yet had a quorum to examine the crash. The
+     * next process must then be told about the crash too.
+     */
     public boolean awaitsQuorum() {
         return hasCrashed && quorumSinceNanos.isEmpty();
     }
 
-    /** Such a node has reported the lost quorum itself. */
+    /** Returns true if the node was running throughout the outage, and so has reported the lost quorum itself. */
     private static boolean hasSurvived(NodeStatus node, Span gap, Instant now) {
         return node.state() == NodeState.ONLINE
                 && now.minusSeconds(node.uptimeSeconds().orElse(0)).isBefore(gap.from());

@@ -9,17 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Decides which of the problems that only this node knows it stores for the others. Not thread-safe. */
+/**
+ * Decides which node-local problems this node stores, so that the alert writer can raise alerts for them. Not
+ * thread-safe.
+ */
 public final class OwnAlerts {
     private static final int MAX_OPEN = 16;
     private static final Duration WARM_UP = Duration.ofSeconds(30);
 
     private final AlertTracker tracker = new AlertTracker(AlertPolicy::isOfNode, MAX_OPEN, WARM_UP);
 
-    /** A problem without a hold is reported even if it has ended before this node had a quorum again. */
+    /**
+     * The problems without a hold time that occurred while this node could not write. They are stored later, even if
+     * they are resolved before the node has a quorum again.
+     */
     private final Map<AlertKey, Problem> unstored = new LinkedHashMap<>();
 
-    /** Evaluates the status while this node can store nothing. */
+    /** Remembers the problems that must be stored later. Called while this node cannot write to the store. */
     public void cannotStore(Observation now) {
         tracker.cannotTell();
         for (Problem problem : now.problems()) {
@@ -33,7 +39,7 @@ public final class OwnAlerts {
         }
     }
 
-    /** Evaluates the status, and returns what to store. */
+    /** Evaluates the current problems, and returns the reports that this node should have in the store. */
     public List<Report> step(Observation now, List<Report> stored) {
         stored.forEach(each -> unstored.remove(each.key()));
         if (stored.size() >= MAX_OPEN) {

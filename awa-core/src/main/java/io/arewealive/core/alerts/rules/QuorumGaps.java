@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads from the cluster events when the whole cluster had no quorum. Each new leader publishes such a period. */
+/**
+ * Finds, in the cluster events, the periods in which the whole cluster had no quorum. Each new leader publishes such a
+ * period.
+ */
 final class QuorumGaps {
 
     private QuorumGaps() {}
@@ -23,7 +26,11 @@ final class QuorumGaps {
                         EventTimes.detail(event, "to").map(to -> new Span(EventTimes.gapStart(from, to, events), to)));
     }
 
-    /** Returns whether the other nodes kept the quorum after this event number: they recorded the absence of the node, and no gap beyond the hold. */
+    /**
+     * Returns true if the node was only partitioned, while the other nodes kept the quorum. That is the case if the
+     * events after {@code lastEvent} record the node's absence, and every quorum gap in them is shorter than the hold
+     * time.
+     */
     static boolean wasOnlyPartitioned(NodeId node, long lastEvent, List<Event> events, Duration hold) {
         boolean wasMissed = false;
         for (Event event : events) {

@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides what this node sends to one receiver, one message at a time, from its {@link DirectAlerts} and from the cluster's log. Not thread-safe. */
+/**
+ * Decides what this node sends to one receiver, one message at a time. The messages come from the node's {@link
+ * DirectAlerts} and from the alerts or events that the cluster has stored. Not thread-safe.
+ */
 public final class ReceiverState {
     private static final Duration MAX_SEND_TIME = Duration.ofMinutes(1);
 
@@ -28,17 +31,21 @@ public final class ReceiverState {
     /**
      * The stored alerts or events, as a node with a quorum sees them.
      *
-     * @param rank the number of online nodes with this receiver that come before this one
+     * @param rank the number of online nodes that have this receiver and rank before this node
      */
     public record Stored(Backlog backlog, Position position, int rank) {}
 
-    /** @param minimum the lowest severity that the receiver asks for */
+    /**
+     * Creates the state for one receiver.
+     *
+     * @param minimum the lowest severity that the receiver wants to get
+     */
     public ReceiverState(Severity minimum, long nowNanos) {
         this.direct = new DirectDelivery(minimum);
         this.pace = new SendPace(nowNanos);
     }
 
-    /** Continues what the previous process has left unfinished for the receiver with this id. */
+    /** Restores the deliveries that the previous process left unfinished for the receiver with the given id. */
     public void restore(LocalAlertState saved, String receiver, long nowNanos) {
         if (saved.sentTo().contains(receiver)) {
             saved.sent().ifPresent(direct::restore);
@@ -48,7 +55,7 @@ public final class ReceiverState {
         }
     }
 
-    /** Returns the notice to send now. The caller reports the outcome. */
+    /** Returns the notice to send now, if any. The caller must then report the outcome to {@link #completed}. */
     public Optional<Notice> next(DirectDelivery.Input ofNode, Optional<Stored> stored, long nowNanos, Instant now) {
         direct.follow(ofNode);
         stored.ifPresent(each -> ofCluster.follow(each.position(), each.backlog()));
@@ -56,7 +63,7 @@ public final class ReceiverState {
                 && stored.isPresent()
                 && !ofCluster.isPending(stored.get().backlog());
         if (isUpToDate) {
-            failure = Optional.empty(); // another node has delivered it
+            failure = Optional.empty(); // clear any failure: another node has delivered the message
         }
         long allowance = pace.allowance(nowNanos);
         if (sending.isPresent() || allowance <= 0) {
@@ -117,7 +124,7 @@ public final class ReceiverState {
         }
     }
 
-    /** Returns the direct alert whose recovery the receiver still needs. */
+    /** Returns the sent direct alert for which the receiver has not yet received a recovery message. */
     public Optional<Alert> unresolved() {
         return direct.unresolved();
     }
@@ -126,7 +133,9 @@ public final class ReceiverState {
         return skipped.cause().isPresent();
     }
 
-    /** Returns the position that the cluster has yet to store in place of this one. */
+    /**
+     * Returns the position that must be written in place of the given stored position, if this node has advanced it.
+     */
     public Optional<Position> unstored(Position stored) {
         return ofCluster.unstored(stored);
     }
@@ -135,7 +144,7 @@ public final class ReceiverState {
         return sending.isPresent();
     }
 
-    /** Returns why the receiver does not get its messages. */
+    /** Returns the reason why messages are not reaching the receiver; empty if deliveries work. */
     public Optional<String> failure(long nowNanos) {
         return sending.filter(each -> nowNanos - each.sinceNanos() > MAX_SEND_TIME.toNanos())
                 .map(any -> "it has not completed its response for more than a minute")

@@ -6,10 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A problem that has outlasted its hold.
+ * A problem that has lasted long enough to raise an alert.
  *
- * @param since when it was first observed
- * @param node the node that alone knows it, once the cluster has taken it over
+ * @param since when the problem was first observed
+ * @param node for a problem that only one node knows, the name of that node; set once the cluster has taken over the
+ *     report
  */
 public record Report(Problem problem, Instant since, Optional<String> node) {
     private static final int MAX_TEXT = 500;
@@ -44,7 +45,10 @@ public record Report(Problem problem, Instant since, Optional<String> node) {
         return problem.severity();
     }
 
-    /** Returns the report as one of this node, which the message then names. */
+    /**
+     * Returns a copy that is attributed to the given node and has the given severity. The message is prefixed with the
+     * node name, unless the node is the subject.
+     */
     Report on(String name, Severity severity) {
         String where = problem.subject().equals(name) ? "" : prefix(name);
         return new Report(
@@ -53,7 +57,7 @@ public record Report(Problem problem, Instant since, Optional<String> node) {
                 Optional.of(name));
     }
 
-    /** Returns the message without the name of the node. */
+    /** Returns the message without the node name prefix. */
     String plainMessage() {
         String prefix =
                 node.map(Report::prefix).filter(problem.message()::startsWith).orElse("");

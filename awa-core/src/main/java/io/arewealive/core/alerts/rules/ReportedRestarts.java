@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status shows an automatic restart for minutes, so that polling monitors notice it. For alerts it counts only until one has reported it.
- * The alert is then resolved promptly, and the next crash raises a new one.
+ * Hides automatic restarts from alerting once an alert has reported them. The status shows a restart for minutes, so
+ * that polling monitoring systems notice it. Hiding it lets the alert be resolved promptly, so that the next crash
+ * raises a new alert.
  */
 public final class ReportedRestarts {
 
     private ReportedRestarts() {}
 
-    /** Returns the problems of a status without the restarts that an alert has covered. */
+    /** Returns the problems of a status, without the restarts that an alert has already covered. */
     public static List<Problem> removeFrom(ClusterStatus status, List<Event> events) {
         return status.problems().stream()
                 .filter(each ->

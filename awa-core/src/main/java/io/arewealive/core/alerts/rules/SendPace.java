@@ -2,11 +2,17 @@ package io.arewealive.core.alerts.rules;
 
 import java.time.Duration;
 
-/** Limits how often a receiver is contacted: by a token bucket while it accepts messages, and by a growing pause while it fails. Not thread-safe. */
+/**
+ * Limits how often a receiver is contacted: with a token bucket while the receiver accepts messages, and with
+ * exponential backoff while it fails. Not thread-safe.
+ */
 public final class SendPace {
     private static final long MAX_AT_ONCE = 10;
 
-    /** Shorter than the wait of the next sender in {@link Delivery}, which would otherwise continue with tokens of its own. */
+    /**
+     * The time to refill one token. It is shorter than the standby delay in {@link Delivery}, because otherwise the
+     * next node would take over and continue sending with its own tokens.
+     */
     private static final long REFILL_NANOS = Duration.ofSeconds(12).toNanos();
 
     private static final long MIN_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -27,7 +33,7 @@ public final class SendPace {
         return nowNanos - retryAtNanos < 0 ? 0 : MAX_AT_ONCE - missing;
     }
 
-    /** Records a success. A message that counts uses a token. */
+    /** Records a successful delivery, which uses up one token if {@code counts} is true. */
     public void delivered(boolean counts, long nowNanos) {
         fullAtNanos = nowNanos + Math.max(0, fullAtNanos - nowNanos) + (counts ? REFILL_NANOS : 0);
         pauseNanos = MIN_PAUSE_NANOS;

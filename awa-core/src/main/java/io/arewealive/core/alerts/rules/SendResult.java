@@ -12,14 +12,14 @@ public record SendResult(Status status, Optional<String> failure, Duration retry
 
     public static final SendResult DELIVERED = new SendResult(Status.DELIVERED, Optional.empty(), Duration.ZERO);
 
-    /** What became of the notice. */
+    /** The delivery status of a notice. */
     public enum Status {
         DELIVERED,
-        /** The receiver does not have it, but may accept it later. */
+        /** The receiver did not get the notice, but may accept it later. */
         FAILED,
-        /** It was sent, but not confirmed. */
+        /** The notice was sent but not confirmed, so the receiver may or may not have it. */
         UNCONFIRMED,
-        /** The receiver will never accept it. */
+        /** The receiver has rejected the notice, and will never accept it. */
         REJECTED
     }
 

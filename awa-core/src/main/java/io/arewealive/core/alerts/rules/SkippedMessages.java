@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Remembers that a receiver has rejected messages for good, until it has accepted a summary in their place. Not thread-safe. */
+/**
+ * Remembers the messages that a receiver has permanently rejected, until the receiver accepts a summary in their place.
+ * Not thread-safe.
+ */
 final class SkippedMessages {
 
     private static final int MAX_LISTED = 20;
@@ -30,7 +33,10 @@ final class SkippedMessages {
                 .forEach(transitions::add);
     }
 
-    /** Takes later transitions, so that the summary also lists a skipped alert that has been cleared since. */
+    /**
+     * Replaces skipped alerts with their newer versions, so that the summary also lists a skipped alert that has since
+     * been cleared.
+     */
     void update(List<Alert> later) {
         for (Alert alert : later) {
             transitions.replaceAll(each -> each.id().equals(alert.id()) ? alert : each);

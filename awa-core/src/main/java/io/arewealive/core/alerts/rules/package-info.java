@@ -1,4 +1,4 @@
-/** Decides when an alert is raised, cleared and delivered. No I/O, thread or clock. */
+/** Decides when an alert is raised, cleared and delivered. The classes use no I/O, threads or clocks. */
 @NullMarked
 package io.arewealive.core.alerts.rules;
 
