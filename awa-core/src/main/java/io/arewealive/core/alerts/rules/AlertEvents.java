@@ -38,11 +38,11 @@ public final class AlertEvents {
     public static ClusterEventDraft of(Alert alert, EventCorrelator earlier, List<JobStatus> jobs) {
         Optional<String> announcedBy = earlier.typeOfEarlierEvent(alert);
         Problem problem = alert.report().problem();
-        return SubjectKind.JOB
-                .nameIn(problem.subject())
-                .filter(any -> AlertPolicy.of(problem.code()).events() == EventFamily.JOB && announcedBy.isEmpty())
-                .map(job -> alert.isOpen() ? jobFailed(alert, job) : jobRecovered(alert, job, jobs))
-                .orElseGet(() -> general(alert, announcedBy));
+        Optional<String> job = SubjectKind.JOB.nameIn(problem.subject());
+        if (job.isPresent() && AlertPolicy.of(problem.code()).events() == EventFamily.JOB && announcedBy.isEmpty()) {
+            return alert.isOpen() ? jobFailed(alert, job.get()) : jobRecovered(alert, job.get(), jobs);
+        }
+        return general(alert, announcedBy);
     }
 
     /**

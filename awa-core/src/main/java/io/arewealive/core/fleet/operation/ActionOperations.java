@@ -137,12 +137,16 @@ public record ActionOperations(OperationContext context) {
      */
     private static List<KvWrite> replaced(List<Action> added, SortedMap<Long, StoredRecord<Action>> queued) {
         List<KvWrite> writes = new ArrayList<>();
-        queued.forEach((id, stored) -> stored.record()
-                .filter(Action::isStuck)
-                .filter(stuck ->
-                        added.stream().anyMatch(action -> action.order().equals(stuck.order())))
-                .filter(stuck -> followers(id, queued).isEmpty())
-                .ifPresent(stuck -> writes.add(delete(id, stored))));
+        queued.forEach((id, stored) -> {
+            boolean isRepeated = stored.record()
+                    .filter(Action::isStuck)
+                    .filter(stuck ->
+                            added.stream().anyMatch(action -> action.order().equals(stuck.order())))
+                    .isPresent();
+            if (isRepeated && followers(id, queued).isEmpty()) {
+                writes.add(delete(id, stored));
+            }
+        });
         return writes;
     }
 

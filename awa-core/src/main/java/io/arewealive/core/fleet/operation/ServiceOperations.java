@@ -169,13 +169,11 @@ public record ServiceOperations(OperationContext context) {
     /** Rejects a request if no target supports the action. */
     private void requireAble(Level level, ActionType type, List<String> unable, int all) {
         if (unable.size() == all) {
-            context.registry()
-                    .packageOf(level.key(unable.get(0)))
-                    .filter(any -> type.expectsRunning() || type.expectsStopped())
-                    .ifPresent(name -> {
-                        throw new RejectedException(unable.get(0) + " is run by the package " + name
-                                + "; start, stop or move that package instead");
-                    });
+            Optional<String> packageName = context.registry().packageOf(level.key(unable.get(0)));
+            if (packageName.isPresent() && (type.expectsRunning() || type.expectsStopped())) {
+                throw new RejectedException(unable.get(0) + " is run by the package " + packageName.get()
+                        + "; start, stop or move that package instead");
+            }
             throw new RejectedException("no node can " + type.word() + " " + String.join(", ", unable) + "; set awa."
                     + level.word() + "." + unable.get(0) + "." + type.word()
                     + " in the settings of a node, and restart that node");

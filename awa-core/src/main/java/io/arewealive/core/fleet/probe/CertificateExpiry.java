@@ -40,11 +40,11 @@ record CertificateExpiry(Duration least, Optional<Path> trust) {
         }
         X509Certificate own = sent.get(0);
         Instant limit = now.plus(least);
-        Optional<Instant> issuer = endOfIssuer(own, sent.subList(1, sent.size()))
-                .filter(end -> end.isBefore(limit))
-                .filter(any -> endOfIssuer(own, ClientTls.trusted(trust))
-                        .filter(end -> !end.isBefore(limit))
-                        .isEmpty());
+        Optional<Instant> issuer =
+                endOfIssuer(own, sent.subList(1, sent.size())).filter(end -> end.isBefore(limit));
+        if (issuer.isPresent() && isTrustedIssuerValidUntil(own, limit)) {
+            issuer = Optional.empty();
+        }
         return Stream.concat(Stream.of(end(own)), issuer.stream())
                 .min(Comparator.naturalOrder())
                 .filter(end -> end.isBefore(limit))
@@ -54,6 +54,12 @@ record CertificateExpiry(Duration least, Optional<Path> trust) {
                         Presence.SERVING,
                         Evidence.ACTION))
                 .orElse(Observation.HEALTHY);
+    }
+
+    private boolean isTrustedIssuerValidUntil(X509Certificate own, Instant limit) {
+        return endOfIssuer(own, ClientTls.trusted(trust))
+                .filter(end -> !end.isBefore(limit))
+                .isPresent();
     }
 
     private static Optional<Instant> endOfIssuer(X509Certificate own, Collection<X509Certificate> candidates) {

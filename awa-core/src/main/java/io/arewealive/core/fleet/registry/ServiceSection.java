@@ -185,10 +185,12 @@ public final class ServiceSection {
     private static CachedStatus rows(StatusInput input, ActionsSnapshot actions, ClusterStatus status) {
         RegistrySnapshot page = input.page();
         SortedMap<String, ServiceRecord> records = new TreeMap<>();
-        page.states()
-                .forEach((key, read) -> read.record()
-                        .filter(record -> page.isScheduledOrNoCheck(key))
-                        .ifPresent(record -> records.put(key, record)));
+        page.states().forEach((key, read) -> {
+            Optional<ServiceRecord> record = read.record();
+            if (record.isPresent() && page.isScheduledOrNoCheck(key)) {
+                records.put(key, record.get());
+            }
+        });
         addUnmonitored(records, page, status);
         List<ResourceStatus> all = records.entrySet().stream()
                 .map(each -> show(each.getKey(), each.getValue(), page, actions, status))

@@ -17,8 +17,10 @@ final class UnmatchedChecks {
     private UnmatchedChecks() {}
 
     static List<Problem> of(RegistrySnapshot records, ClusterStatus status) {
+        if (!status.quorum()) {
+            return List.of();
+        }
         return records.checks().entrySet().stream()
-                .filter(any -> status.quorum())
                 .flatMap(each -> each
                         .getValue()
                         .record()

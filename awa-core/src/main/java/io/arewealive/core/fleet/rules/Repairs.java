@@ -65,7 +65,7 @@ final class Repairs {
         boolean isEvidence = required.filter(found::justifies).isPresent()
                 && !(found.evidence() == Evidence.ONE_ACTION && failure.hasRunForMissingProgram);
         failuresInRow = isEvidence && !isForbidden ? failuresInRow + 1 : 0;
-        evidence = Optional.of(found).filter(any -> isEvidence);
+        evidence = isEvidence ? Optional.of(found) : Optional.empty();
         return true;
     }
 
@@ -79,7 +79,7 @@ final class Repairs {
      * was allowed count.
      */
     Optional<Observation> confirmedFailure() {
-        return evidence.filter(any -> failuresInRow > definition.service().retries());
+        return failuresInRow > definition.service().retries() ? evidence : Optional.empty();
     }
 
     /** Returns whether further probes should follow soon, to confirm a failure. */

@@ -263,16 +263,19 @@ public final class TargetController {
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
                         .isEmpty();
-        Optional<String> note = ofService
-                .or(() -> local.filter(any -> isOnlyNode))
-                .filter(any -> view.actions().runningOn(definition.key()).isEmpty());
+        Optional<String> note = ofService.isEmpty() && isOnlyNode ? local : ofService;
+        if (note.isPresent() && view.actions().runningOn(definition.key()).isPresent()) {
+            note = Optional.empty();
+        }
         repairs.setForbidden(ofService.isPresent() || local.isPresent(), note.map(why -> "not restarted: " + why));
         if (asksSystemd) {
             return Optional.of(new Decision.AskSystemd());
         }
-        return repairs.confirmedFailure()
-                .filter(any -> canWrite && restartDelay.isUpToDate() && rules.isAgreed(definition, isReporter))
-                .flatMap(cause -> restart(cause, view));
+        Optional<Observation> cause = repairs.confirmedFailure();
+        if (cause.isPresent() && canWrite && restartDelay.isUpToDate() && rules.isAgreed(definition, isReporter)) {
+            return restart(cause.get(), view);
+        }
+        return Optional.empty();
     }
 
     private Optional<Decision> restart(Observation cause, FleetView view) {

@@ -56,6 +56,11 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
     public static Optional<ServiceEvents> of(
             Optional<ServiceRecord> before, CurrentState now, boolean isNew, Optional<String> cause) {
         if (before.isEmpty()) {
+            Optional<ClusterEventDraft> event = Optional.empty();
+            if (isNew) {
+                String text = (now.level() == Level.CHECKS ? ": " : " is new: ") + message(now);
+                event = Optional.of(notice(now, Optional.empty(), text, cause));
+            }
             return Optional.of(new ServiceEvents(
                     new ServiceRecord(
                             now.info(),
@@ -69,13 +74,7 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
                             false,
                             now.finding().presence(),
                             now.ties()),
-                    Optional.of(now)
-                            .filter(any -> isNew)
-                            .map(any -> notice(
-                                    now,
-                                    Optional.empty(),
-                                    (now.level() == Level.CHECKS ? ": " : " is new: ") + message(now),
-                                    cause))));
+                    event));
         }
         ServiceRecord stored = before.get();
         boolean flaps = now.flapping().flapping();
