@@ -116,9 +116,9 @@ public final class AlertController {
         if (records.isEmpty() || !status.quorum()) {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
-        // Skip the update while writes are delayed, because the status then omits the problems of exclusive work, such
-        // as jobs and packages.
         } else if (!WriteFailures.isDelayed(status)) {
+            // Update the alerts only if writes are not delayed. During a delay, the status omits the problems of
+            // exclusive work, such as jobs and packages.
             storeOwnReports(records.get(), status, now);
             track(records.get(), status, now);
         }

@@ -28,7 +28,7 @@ public final class ShownProblems {
     public static ClusterStatus of(ClusterStatus observed, RecordSnapshot records) {
         List<Problem> problems = new ArrayList<>(observed.problems());
         problems.replaceAll(each -> isHeld(each, observed, records) ? asHeld(each) : each);
-        // add other nodes' reports only with a quorum; otherwise they may be outdated
+        // Add the other nodes' reports only with a quorum, because they may be outdated without one.
         if (observed.quorum() && records.hasAny(AlertRecords.NODES)) {
             Set<List<Object>> shown = new HashSet<>();
             problems.forEach(each -> shown.add(identity(each)));
@@ -82,7 +82,7 @@ public final class ShownProblems {
                 .filter(node -> node.state() == NodeState.ONLINE && !node.id().equals(status.viewerId()))
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
                 .map(Report::problem)
-                // omit a past outage, which is no longer a current problem
+                // Omit a past outage, which is no longer a current problem.
                 .filter(problem -> problem.code() != ProblemCode.CLUSTER_OUTAGE);
     }
 

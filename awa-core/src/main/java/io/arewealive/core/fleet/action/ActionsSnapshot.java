@@ -213,8 +213,8 @@ public record ActionsSnapshot(
         if (order.type() == ActionType.DEMOTE
                 && action.when().isEmpty()
                 && delay(action).isEmpty()
-                // Fail instead of waiting: the master's host may be lost, so an operator must decide.
                 && assignee(action).isEmpty()) {
+            // Fail the demote instead of waiting: the master's host may be lost, so an operator must decide.
             return Optional.of("no node that is online has " + setting(order));
         }
         return Optional.empty();
@@ -371,8 +371,9 @@ public record ActionsSnapshot(
         String key = action.order().key();
         Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
+        // Prefer nodes on the right host only if all nodes report their host bindings, so that all nodes choose the
+        // same assignee.
         boolean isAgreed =
-                // Apply the host rule only if all nodes support it, so that all nodes choose the same assignee.
                 available.stream().allMatch(prober -> prober.bindings().isPresent());
         return available.stream()
                 .filter(prober -> prober.can(action.order().type().word(), key))

@@ -118,7 +118,7 @@ record CheckRunner(
         if (attempt.run().isPresent()) {
             boolean hasSucceeded = attempt.run().get().isDone();
             if (passes(probe, check, hasSucceeded ? RepairRules.SETTLE_TIME : Duration.ZERO)) {
-                // OK if the action failed, because then something else has fixed the problem
+                // If the check passes although the action failed, something else has fixed it, so report OK.
                 state = hasSucceeded ? CheckState.REPAIRED : CheckState.OK;
             }
         }

@@ -67,9 +67,8 @@ public final class ScheduledChecks implements DefinitionSource {
                     .ifPresent(scheduled -> {
                         try {
                             now.add(definition(name, scheduled).withFingerprint(Long.toString(stored.revision())));
-                        } catch (RuntimeException
-                                // skip an invalid definition, which another version or a client may have written
-                                | StackOverflowError e) {
+                        } catch (RuntimeException | StackOverflowError e) {
+                            // Skip an invalid definition, which another version or a client may have written.
                             threads.failed("the definition of check " + name, "is skipped", e);
                         }
                     }));

@@ -249,10 +249,9 @@ public final class ActionExecutor {
                     .orElseGet(() -> Step.interruptible(steps.ofRepair(), () -> reasonToYield(action)));
         }
         StepRunner.Commands commands = type -> {
-            if (action.options().isRepair()
-                    // Abort: the cluster no longer waits for this repair, so other actions may have been requested
-                    // since.
-                    && !isStillStored(action)) {
+            if (action.options().isRepair() && !isStillStored(action)) {
+                // Abort the repair: the cluster no longer waits for it, so other actions may have been requested in the
+                // meantime.
                 throw new IllegalStateException("its node has lost contact with the cluster");
             }
             ServiceAction command = definition.actions().get(type.word());
@@ -329,8 +328,8 @@ public final class ActionExecutor {
         if (changes || !next.equals(desired)) { // this write also makes the monitoring node probe the target at once
             writes.add(records.desiredStateWrite(key, next));
         }
-        // clear the restart history, or its warning would reappear at the next start
         if (next.stopped() && records.restarts(key).isPresent()) {
+            // Clear the restart history, or its warning would reappear when the service is started again.
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
         }
         // Delete the action last. A snapshot may contain only the first part of a transaction, and must show either the
@@ -351,8 +350,8 @@ public final class ActionExecutor {
         ActionAttempt attempt = attempts.get(next.id());
         boolean isOnlyRestart =
                 records.restarts(key).filter(each -> each.series().count() == 1).isPresent();
-        // No command ran, so remove the record of this restart.
         if (attempt != null && attempt.isOver && !attempt.hasRunCommand && isOnlyRestart) {
+            // The repair failed before any command ran, so delete the record of a restart that never happened.
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
         }
         writes.add(ActionRecords.ACTIONS.deleteAt(revision, name));

@@ -60,10 +60,8 @@ final class WorkerDelivery implements LeaderTask {
                 progress = new WorkerProgress(problem.isEmpty() ? until : from, problem);
                 store(progress, token);
             } else {
-                progress = new WorkerProgress(
-                        // Advance in memory only: the worker does not handle these events, so the progress need not be
-                        // stored.
-                        until, problem);
+                // Advance in memory only: the worker does not handle these events, so no write is needed.
+                progress = new WorkerProgress(until, problem);
             }
             pause = problem.isEmpty() ? INTERVAL : Backoff.next(pause, MAX_RETRY_DELAY);
             if (next.size() < BATCH_SIZE || problem.isPresent()) {

@@ -259,8 +259,8 @@ public final class MonitorLoop {
                     new Change(records.desiredStateWrite(
                             key, records.desiredState(key).stopped(false))));
         } else if (decision instanceof Decision.Restart restart) {
-            // Submit one restart at a time, because each restart takes the next action id.
             if (all.isComplete() && hasRoomForAction(view)) {
+                // Submit one restart at a time, because each restart takes the next action id.
                 write(ActionRecords.LAST_ID.key(""), restart(target.definition(), restart.record(), view, all));
             }
         } else if (decision instanceof Decision.RunAction run) {

@@ -187,8 +187,8 @@ final class HttpProbe implements ObservingProbe {
         connection.setInstanceFollowRedirects(false);
         try {
             connection.connect();
+            // Read the certificates first, because they are unavailable after a response without a body.
             Certificate[] certificates = connection instanceof HttpsURLConnection https
-                    // read these first: they are unavailable after a response without a body
                     ? https.getServerCertificates()
                     : new Certificate[0];
             int status = connection.getResponseCode();

@@ -25,9 +25,8 @@ final class HttpRoute {
      * request uses the absolute form, which all servers must accept (RFC 9112, section 3.2.2).
      */
     static HttpURLConnection open(URL url, InetAddress host, @Nullable SSLSocketFactory tls) throws IOException {
-        InetAddress withoutName =
-                // drop the host name, or the connection would resolve it again
-                InetAddress.getByName(host.getHostAddress());
+        // Drop the host name from the address, or the connection would resolve the name again.
+        InetAddress withoutName = InetAddress.getByName(host.getHostAddress());
         var address = new InetSocketAddress(withoutName, url.getPort() < 0 ? url.getDefaultPort() : url.getPort());
         if (tls == null) {
             return (HttpURLConnection) url.openConnection(new Proxy(Proxy.Type.HTTP, address));

@@ -199,7 +199,7 @@ public final class TcpProbe implements ObservingProbe {
             }
         }
         String text = received.toString(UTF_8).lines().findFirst().orElse("");
-        // for example, a full disk or a lost master
+        // A Redis error reply, for example about a full disk or a lost master, does not justify a restart.
         boolean isRedisError = expected.contains(PONG) && text.startsWith("-");
         return Observation.of(
                 StateCode.WRONG_ANSWER,

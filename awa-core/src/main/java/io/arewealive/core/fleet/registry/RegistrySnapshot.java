@@ -61,7 +61,7 @@ public record RegistrySnapshot(
         for (Level level : Level.values()) {
             records.all(ServiceRecords.statesOf(level)).forEach((name, stored) -> {
                 String key = level.key(name);
-                // skip malformed check keys, which clients can write
+                // Skip malformed check keys, because clients can write arbitrary keys in this directory.
                 if (level != Level.CHECKS || LocalCheck.isLocalCheck(key)) {
                     states.put(key, stored);
                 }

@@ -167,7 +167,7 @@ public final class TargetController {
         boolean isFailing = failingSinceNanos.isPresent();
         if (isFailing && dependency.filter(other -> !other.isKnownSince(this)).isPresent()) {
             if (confirmed.filter(found -> !found.isHealthy()).isPresent()) {
-                // the dependency may be the cause of the failure
+                // Probe the dependency early, because it may be the cause of this failure.
                 decisions.add(new Decision.ProbeSoon(dependency.get()));
             }
             return decisions;
@@ -181,7 +181,7 @@ public final class TargetController {
             decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add);
         }
         if (wasBlocked && !isRepairBlocked()) {
-            // probe early, because the next regular probe may be an hour away
+            // A repair is allowed again, so probe early. The next regular probe may be an hour away.
             decisions.add(new Decision.ProbeSoon(this));
         }
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {

@@ -85,9 +85,9 @@ public record Prober(
      * Thaler and Ravishankar, 1996).
      */
     public static Optional<Prober> of(String service, Collection<Prober> available) {
+        // Consider reachability only if all nodes report it, so that all nodes choose the same monitor.
         boolean isAgreed = available.stream()
                 .filter(each -> each.services().contains(service))
-                // Consider reachability only if all nodes support it, so that all nodes choose the same monitor.
                 .allMatch(each -> each.unreachable().isPresent());
         return available.stream()
                 .filter(each -> each.services().contains(service))
