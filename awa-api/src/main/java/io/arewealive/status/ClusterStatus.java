@@ -256,7 +256,8 @@ public record ClusterStatus(
         // Ignore a retrying job whose problem is only information: it has no earlier failure. A cluster window mutes
         // all job problems to information, so the severity does not tell the two cases apart then.
         boolean isMuted = problems.stream()
-                .anyMatch(problem -> problem.code() == ProblemCode.MAINTENANCE && problem.subject().equals("cluster"));
+                .anyMatch(problem -> problem.code() == ProblemCode.MAINTENANCE
+                        && problem.subject().equals("cluster"));
         Set<String> retrying = jobs().stream()
                 .filter(job -> !isMuted && job.state() == JobState.RETRYING)
                 .map(job -> "schedule " + job.name())

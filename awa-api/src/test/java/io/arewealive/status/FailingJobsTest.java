@@ -30,7 +30,14 @@ class FailingJobsTest {
     }
 
     private static Set<String> failingDuringRetry(Problem... problems) {
-        var job = new JobStatus("report", "every 1m", JobState.RETRYING, List.of("web-1"), Optional.empty(), Optional.empty(), Optional.empty());
+        var job = new JobStatus(
+                "report",
+                "every 1m",
+                JobState.RETRYING,
+                List.of("web-1"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         return Statuses.cluster(List.of(Statuses.node("web-1", NodeState.ONLINE, "")), problems)
                 .with(Sections.EMPTY.with(Section.JOBS, List.of(job)))
                 .failingJobs();

@@ -403,11 +403,11 @@ class TrapIT {
 
     @Test
     void notifiesReceiverWithNewEngineId() throws Exception {
-        Process former = receive();
+        Process previous = receive();
         try (var agent = new SnmpExtension().open(awa)) {
             nodeLost("web-2");
             await("STRING: web-2!");
-            former.destroyForcibly().waitFor();
+            previous.destroyForcibly().waitFor();
             receive(
                     port,
                     "traps",

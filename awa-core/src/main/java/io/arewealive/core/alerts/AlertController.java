@@ -9,7 +9,7 @@ import io.arewealive.core.alerts.rules.DirectAlerts;
 import io.arewealive.core.alerts.rules.EventCorrelator;
 import io.arewealive.core.alerts.rules.LocalAlertState;
 import io.arewealive.core.alerts.rules.NodeReports;
-import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.ObservedProblems;
 import io.arewealive.core.alerts.rules.OutageReport;
 import io.arewealive.core.alerts.rules.OwnAlerts;
 import io.arewealive.core.alerts.rules.Report;
@@ -53,7 +53,7 @@ public final class AlertController {
 
     private final ControllerContext context;
     private final Supplier<ClusterStatus> source;
-    private final Supplier<List<Receiver>> receivers;
+    private final Supplier<List<AlertReceiver>> receivers;
     private final AlertTracker ofCluster =
             new AlertTracker(policy -> policy.source() == AlertPolicy.Source.CLUSTER, MAX_OPEN, Duration.ZERO);
     private final OwnAlerts ofNode = new OwnAlerts();
@@ -78,7 +78,7 @@ public final class AlertController {
     public AlertController(
             ControllerContext context,
             Supplier<ClusterStatus> source,
-            Supplier<List<Receiver>> receivers,
+            Supplier<List<AlertReceiver>> receivers,
             AlertFile file,
             Runnable wake) {
         this.context = context;
@@ -108,7 +108,7 @@ public final class AlertController {
         List<Problem> observed = new ArrayList<>(ReportedRestarts.removeFrom(status, snapshot.clusterEvents()));
         outage.find(status, snapshot.clusterEvents(), nanos, context.clusterTime())
                 .ifPresent(observed::add);
-        var now = new Observation(observed, hold, nanos, context.clusterTime());
+        var now = new ObservedProblems(observed, hold, nanos, context.clusterTime());
         isOutdated = status.problems().stream().anyMatch(each -> each.code() == ProblemCode.STATUS_OUTDATED);
         direct.step(status, now, logEnd(snapshot), snapshot.isReportedByCluster());
         direct.findFalseAlarms(snapshot.status(), snapshot.clusterEvents(), hold);
@@ -129,7 +129,7 @@ public final class AlertController {
     public void deliver() {
         NodeSnapshot snapshot = context.snapshot().get();
         direct.noteQuorum(snapshot.status());
-        List<Receiver> current = receivers.get();
+        List<AlertReceiver> current = receivers.get();
         boolean canWrite = snapshot.status().quorum() && !isOutdated && !WriteFailures.isDelayed(snapshot.status());
         deliveries.step(current, snapshot, currentRecords(snapshot), canWrite, isLeaving);
         save(deliveries.localState(outage.awaitsQuorum() || (!isLeaving && !current.isEmpty())));
@@ -175,17 +175,17 @@ public final class AlertController {
         return DirectAlerts.logEnd(last, snapshot.log().status().applied());
     }
 
-    private void storeOwnReports(RecordSnapshot records, ClusterStatus status, Observation now) {
+    private void storeOwnReports(RecordSnapshot records, ClusterStatus status, ObservedProblems now) {
         NodeReports stored = AlertRecords.ofNode(records, status.viewerId());
         var next = new NodeReports(
-                receivers.get().stream().map(Receiver::id).toList(), ofNode.step(now, stored.reports()));
+                receivers.get().stream().map(AlertReceiver::id).toList(), ofNode.step(now, stored.reports()));
         if (!next.equals(stored)) {
             String id = status.viewerId().toString();
             store.write(NODES.key(id), new Change(NODES.writeAt(records.revision(NODES, id), id, next)));
         }
     }
 
-    private void track(RecordSnapshot records, ClusterStatus status, Observation now) {
+    private void track(RecordSnapshot records, ClusterStatus status, ObservedProblems now) {
         // Include the reports of offline nodes, because nothing shows that their problems have been resolved.
         List<Report> held = status.nodes().stream()
                 .flatMap(node -> AlertRecords.ofNode(records, node.id()).from(node).stream())
@@ -214,7 +214,11 @@ public final class AlertController {
     }
 
     private void write(
-            RecordSnapshot records, ClusterStatus status, EventCorrelator earlier, Changes changes, Observation now) {
+            RecordSnapshot records,
+            ClusterStatus status,
+            EventCorrelator earlier,
+            Changes changes,
+            ObservedProblems now) {
         store.write(AlertRecords.HEAD.key(""), writes.next(records, status, earlier, changes, now));
     }
 }

@@ -8,7 +8,7 @@ import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.Changes;
 import io.arewealive.core.alerts.rules.EventCorrelator;
-import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.ObservedProblems;
 import io.arewealive.core.alerts.rules.Position;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
@@ -38,7 +38,8 @@ final class AlertWrites {
      */
     private Map<String, Long> unusedSinceNanos = new HashMap<>();
 
-    Change next(RecordSnapshot records, ClusterStatus status, EventCorrelator earlier, Changes due, Observation now) {
+    Change next(
+            RecordSnapshot records, ClusterStatus status, EventCorrelator earlier, Changes due, ObservedProblems now) {
         AlertLog log = AlertRecords.log(records);
         Changes changes = due.limitedTo(Command.MAX_EVENTS);
         AlertLog changed = log.with(changes, now.time());

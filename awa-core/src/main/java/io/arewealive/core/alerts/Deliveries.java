@@ -45,8 +45,8 @@ final class Deliveries {
     private final Transmissions transmissions;
     private final Heartbeats heartbeats;
     private final CatchUpDelay catchUp = new CatchUpDelay();
-    private final Map<Receiver, ReceiverState> states = new LinkedHashMap<>();
-    private List<Receiver> current = List.of();
+    private final Map<AlertReceiver, ReceiverState> states = new LinkedHashMap<>();
+    private List<AlertReceiver> current = List.of();
 
     Deliveries(
             ControllerContext context, AlertStore store, DirectAlerts direct, LocalAlertState restored, Runnable wake) {
@@ -65,7 +65,7 @@ final class Deliveries {
      * @param hasQuorum true if there is a quorum, this node's status is up to date, and writes are not delayed
      */
     void step(
-            List<Receiver> receivers,
+            List<AlertReceiver> receivers,
             NodeSnapshot snapshot,
             Optional<RecordSnapshot> records,
             boolean hasQuorum,
@@ -78,7 +78,7 @@ final class Deliveries {
                 .removeIf(each -> !receivers.contains(each.getKey())
                         && each.getValue().unresolved().isEmpty());
         boolean isCaughtUp = records.isPresent() && (catchUp.hasPassed(nanos()) || isLeaving);
-        for (Receiver receiver : receivers) {
+        for (AlertReceiver receiver : receivers) {
             List<NodeId> before = sendersBefore(receiver.id(), snapshot.status());
             if (receiver.isHeartbeat()) {
                 heartbeats.step(receiver, isCaughtUp, before, snapshot.status());
@@ -93,10 +93,10 @@ final class Deliveries {
         }
     }
 
-    private ReceiverState addState(Receiver receiver) {
+    private ReceiverState addState(AlertReceiver receiver) {
         var state = new ReceiverState(receiver.minimum(), nanos());
         // Drop any old state with the same id, because a receiver is added again when its settings change.
-        states.keySet().removeIf(former -> former.id().equals(receiver.id()));
+        states.keySet().removeIf(previous -> previous.id().equals(receiver.id()));
         if (restoredIds.add(receiver.id())) {
             state.restore(restored, receiver.id(), nanos());
         }
@@ -127,7 +127,7 @@ final class Deliveries {
      * Adds the open alerts from the stored log, as this node last saw them, to a summary. A summary replaces everything
      * that the receiver knows, so even a summary of direct alerts must list the stored alerts too.
      */
-    private Notice withAllOpen(Notice notice, Receiver receiver) {
+    private Notice withAllOpen(Notice notice, AlertReceiver receiver) {
         if (!(notice instanceof Notice.Summary summary) || receiver.events().isPresent()) {
             return notice;
         }
@@ -141,11 +141,11 @@ final class Deliveries {
         return new Notice.Summary(summary.id(), summary.time(), summary.transitions(), open, summary.isComplete());
     }
 
-    private static RecordType<Position> positions(Receiver receiver) {
+    private static RecordType<Position> positions(AlertReceiver receiver) {
         return receiver.events().isPresent() ? AlertRecords.EVENT_POSITIONS : AlertRecords.POSITIONS;
     }
 
-    private static Backlog backlog(Receiver receiver, NodeSnapshot snapshot, RecordSnapshot records) {
+    private static Backlog backlog(AlertReceiver receiver, NodeSnapshot snapshot, RecordSnapshot records) {
         AlertLog log = AlertRecords.log(records);
         ClusterStatus status = snapshot.status();
         return receiver.events()
@@ -160,7 +160,7 @@ final class Deliveries {
      * snapshot.
      */
     private static Optional<ReceiverState.Stored> stored(
-            Receiver receiver, NodeSnapshot snapshot, RecordSnapshot records, int rank) {
+            AlertReceiver receiver, NodeSnapshot snapshot, RecordSnapshot records, int rank) {
         Backlog backlog = backlog(receiver, snapshot, records);
         return records.find(positions(receiver), receiver.id())
                 .filter(position -> receiver.events().isEmpty()
@@ -169,7 +169,8 @@ final class Deliveries {
                 .map(position -> new ReceiverState.Stored(backlog, position, rank));
     }
 
-    private void storePosition(Receiver receiver, ReceiverState state, NodeSnapshot snapshot, RecordSnapshot records) {
+    private void storePosition(
+            AlertReceiver receiver, ReceiverState state, NodeSnapshot snapshot, RecordSnapshot records) {
         RecordType<Position> type = positions(receiver);
         String name = receiver.id();
         Optional<Position> stored = records.find(type, name);

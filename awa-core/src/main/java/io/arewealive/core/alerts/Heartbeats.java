@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class Heartbeats {
     private final ControllerContext context;
     private final Transmissions transmissions;
-    private final Map<Receiver, HeartbeatTimer> timers = new LinkedHashMap<>();
+    private final Map<AlertReceiver, HeartbeatTimer> timers = new LinkedHashMap<>();
 
     Heartbeats(ControllerContext context, Transmissions transmissions) {
         this.context = context;
@@ -32,7 +32,7 @@ final class Heartbeats {
      * @param isCaughtUp whether this node has a quorum and current records
      * @param earlierSenders the online nodes that take precedence for this receiver
      */
-    void step(Receiver receiver, boolean isCaughtUp, List<NodeId> earlierSenders, ClusterStatus status) {
+    void step(AlertReceiver receiver, boolean isCaughtUp, List<NodeId> earlierSenders, ClusterStatus status) {
         long nanos = context.nanos().getAsLong();
         boolean isSender = isCaughtUp && earlierSenders.stream().allMatch(node -> mayNotSend(node, receiver, status));
         HeartbeatTimer timer = timers.computeIfAbsent(receiver, any -> new HeartbeatTimer(nanos));
@@ -41,7 +41,7 @@ final class Heartbeats {
         }
     }
 
-    private boolean mayNotSend(NodeId node, Receiver receiver, ClusterStatus status) {
+    private boolean mayNotSend(NodeId node, AlertReceiver receiver, ClusterStatus status) {
         if (status.nodes().stream()
                 .anyMatch(each -> each.id().equals(node) && HeartbeatTimer.mayFailSilently(each, status))) {
             return true;

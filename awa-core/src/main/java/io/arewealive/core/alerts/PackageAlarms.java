@@ -2,7 +2,7 @@ package io.arewealive.core.alerts;
 
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertKey;
-import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.ObservedProblems;
 import io.arewealive.core.alerts.rules.Report;
 import io.arewealive.core.packages.UnservedPackages;
 import io.arewealive.core.records.RecordSnapshot;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Links the alerts for failover packages that no node is running to the records and events of those packages. */
-record PackageAlarms(RecordSnapshot records, ClusterStatus status, Observation now) {
+record PackageAlarms(RecordSnapshot records, ClusterStatus status, ObservedProblems now) {
 
     /**
      * The extra delay before a new package is recorded as not running, because the package may be waiting for its

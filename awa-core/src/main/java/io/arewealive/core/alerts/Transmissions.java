@@ -27,7 +27,7 @@ final class Transmissions {
     }
 
     /** Returns at once. A later {@link #handleResults} calls {@code then} with the result and the current time. */
-    void send(Receiver receiver, Notice notice, ObjLongConsumer<SendResult> then) {
+    void send(AlertReceiver receiver, Notice notice, ObjLongConsumer<SendResult> then) {
         receiver.send(notice, result -> {
             results.add(() -> then.accept(result, nanos.getAsLong()));
             wake.run();
@@ -41,7 +41,7 @@ final class Transmissions {
     }
 
     /** Returns the problem that reports a failed transmission. */
-    static Problem problem(Receiver receiver, String cause) {
+    static Problem problem(AlertReceiver receiver, String cause) {
         return new Problem(
                 ProblemCode.RECEIVER_FAILED,
                 Severity.WARNING,

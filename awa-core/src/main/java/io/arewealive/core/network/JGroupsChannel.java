@@ -426,9 +426,7 @@ public final class JGroupsChannel implements Channel {
         public void discoveryRequested(Address caller) {
             if (!hasCluster()) {
                 // The greeting asks for the cluster id, long before there is a common view.
-                link.send(
-                        caller,
-                        encode(true, Bytes.EMPTY));
+                link.send(caller, encode(true, Bytes.EMPTY));
             }
         }
 

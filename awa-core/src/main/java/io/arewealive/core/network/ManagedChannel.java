@@ -123,7 +123,7 @@ final class ManagedChannel implements FrameLink {
             transport = loopback;
             discovery = new SHARED_LOOPBACK_PING();
             suspicion = new SuspicionProtocol(
-                    options.timing().resuspect(), (former, latest) -> !loopback.isOpen(former), viewMode);
+                    options.timing().resuspect(), (previous, latest) -> !loopback.isOpen(previous), viewMode);
         }
         channel = assemble(listener);
     }

@@ -89,10 +89,10 @@ public final class ProtocolStack {
         try {
             return resolver.advertised(advertised.host(), options.peers());
         } catch (UnknownHostException e) {
-            if (advertised.former().isEmpty()) {
+            if (advertised.previous().isEmpty()) {
                 throw e;
             }
-            return InetAddress.getByName(advertised.former().get());
+            return InetAddress.getByName(advertised.previous().get());
         }
     }
 
@@ -123,8 +123,7 @@ public final class ProtocolStack {
                 .logCollectMessages(false)
                 .logViewWarnings(false);
         // Keep the largest subgroup's coordinator in a merge, because a new coordinator must connect to all members.
-        membership.setMembershipChangePolicy(
-                new LargestWinningPolicy());
+        membership.setMembershipChangePolicy(new LargestWinningPolicy());
         NAKACK4 broadcast = new Broadcast();
         broadcast.capacity(WINDOW).logDiscardMessages(false).logNotFoundMessages(false);
         broadcast.setXmitInterval(RETRANSMIT_MILLIS);

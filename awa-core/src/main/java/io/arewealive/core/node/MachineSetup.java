@@ -127,7 +127,8 @@ record MachineSetup(
         if (!config.start().bootstrapsTogether() || data.identity().clusterId().isPresent()) {
             return Optional.empty();
         }
-        BootstrapPromise promise = data.stateFiles().promise().map(BootstrapPromise::decode).orElse(BootstrapPromise.NONE);
+        BootstrapPromise promise =
+                data.stateFiles().promise().map(BootstrapPromise::decode).orElse(BootstrapPromise.NONE);
         return Optional.of(new BootstrapMembers(
                 config.start().join().stream().map(HostPort::toString).toList(),
                 config.start().discovery().expectedInstances(),

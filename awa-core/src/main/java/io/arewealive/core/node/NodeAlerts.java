@@ -2,7 +2,7 @@ package io.arewealive.core.node;
 
 import io.arewealive.core.alerts.AlertController;
 import io.arewealive.core.alerts.AlertFile;
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.receivers.ConfiguredReceiver;
 import io.arewealive.core.alerts.receivers.ExtensionReceiver;
 import io.arewealive.core.base.thread.Threads;
@@ -33,7 +33,7 @@ final class NodeAlerts implements AutoCloseable {
     private final ControllerContext context;
     private final Supplier<ClusterStatus> status;
     private final List<ConfiguredReceiver> configured;
-    private final List<Receiver> receivers = new CopyOnWriteArrayList<>();
+    private final List<AlertReceiver> receivers = new CopyOnWriteArrayList<>();
     private final Semaphore wakeUps = new Semaphore(0);
     private final AlertFile file;
     private final Thread thread;

@@ -90,13 +90,13 @@ final class StartMode {
 
     /** Returns the failure with a note that the address originates from a previous start, if it is not configured now. */
     StartException withPreviousAddress(StartException failure) {
-        List<String> former = config.previousAddress();
-        return former.isEmpty()
+        List<String> previous = config.previousAddress();
+        return previous.isEmpty()
                 ? failure
                 : new StartException(
                         failure.reason(),
-                        failure.getMessage() + " (" + String.join(" and ", former)
-                                + (former.size() == 1 ? " is" : " are")
+                        failure.getMessage() + " (" + String.join(" and ", previous)
+                                + (previous.size() == 1 ? " is" : " are")
                                 + " from an earlier startup, file "
                                 + data.path()
                                         .map(path -> path + "/" + LastStart.NAME)

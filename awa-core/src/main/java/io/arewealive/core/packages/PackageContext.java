@@ -4,7 +4,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.packages.host.FenceDevices;
-import io.arewealive.core.packages.host.FormerSupervisors;
+import io.arewealive.core.packages.host.PreviousSupervisors;
 import io.arewealive.core.packages.host.Watchdog;
 import io.arewealive.core.packages.records.HostGuard;
 import io.arewealive.core.packages.records.PackageDefinition;
@@ -30,7 +30,7 @@ record PackageContext(
         ControllerContext node,
         LeadershipController leaderships,
         Function<PackageDefinition, StopSupervisorClient> supervisors,
-        FormerSupervisors formerSupervisors,
+        PreviousSupervisors previousSupervisors,
         FinalReports finalReports,
         Optional<FenceDevices> fenceDevices,
         Watchdog watchdog,

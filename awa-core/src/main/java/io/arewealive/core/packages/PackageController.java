@@ -3,13 +3,13 @@ package io.arewealive.core.packages;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
-import io.arewealive.core.packages.agents.WatchdogDevice;
 import io.arewealive.core.failover.leadership.LeadershipController;
 import io.arewealive.core.failover.leadership.Successors;
+import io.arewealive.core.packages.agents.WatchdogDevice;
 import io.arewealive.core.packages.host.FenceDevices;
-import io.arewealive.core.packages.host.FormerSupervisors;
 import io.arewealive.core.packages.host.KeptRun;
 import io.arewealive.core.packages.host.PackageControls;
+import io.arewealive.core.packages.host.PreviousSupervisors;
 import io.arewealive.core.packages.host.StopSupervisor;
 import io.arewealive.core.packages.host.Watchdog;
 import io.arewealive.core.packages.records.PackageDefinition;
@@ -103,7 +103,7 @@ public final class PackageController implements AutoCloseable {
                 node,
                 controller,
                 definition -> definition.freezes() ? frozenSupervisor : supervisor,
-                new FormerSupervisors(threads, List.of(marks, frozenMarks)),
+                new PreviousSupervisors(threads, List.of(marks, frozenMarks)),
                 new FinalReports(),
                 settings.fenceFile().map(file -> new FenceDevices(threads, exec, node, file)),
                 new Watchdog(threads, exec, new WatchdogDevice(settings.watchdog(), settings.watchdogTimeout()), marks),
@@ -191,7 +191,7 @@ public final class PackageController implements AutoCloseable {
             return;
         }
         refreshedNanos = threads.nowNanos();
-        context.formerSupervisors().update(now.values());
+        context.previousSupervisors().update(now.values());
         files.clear();
         now.forEach((name, definition) -> files.put(name, controls.find(name, definition)));
     }

@@ -66,9 +66,9 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
 
     /** Evaluates the rules, and begins to execute their decisions. */
     void update(PackageRules placement, PackageControls.Found current) {
-        List<Resource> former = resources();
+        List<Resource> previous = resources();
         control = current.control().or(() -> control);
-        if (!resources().equals(former)) {
+        if (!resources().equals(previous)) {
             machine.resourcesChanged();
         }
         defect = current.defect();
@@ -270,8 +270,8 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     }
 
     @Override
-    public boolean hasFormerSupervisor() {
-        return context.formerSupervisors().isAnyRunning();
+    public boolean hasPreviousSupervisor() {
+        return context.previousSupervisors().isAnyRunning();
     }
 
     @Override

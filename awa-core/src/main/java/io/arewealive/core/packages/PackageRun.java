@@ -112,7 +112,7 @@ final class PackageRun {
                 return found;
             }
         }
-        Optional<String> refusal = prepared.assign(start.isFormerSilent());
+        Optional<String> refusal = prepared.assign(start.isPreviousSilent());
         if (refusal.isPresent()) {
             return failed(refusal.get());
         }

@@ -58,19 +58,19 @@ public final class RecordCache {
         String key = change.key();
         if (key.startsWith(LEADERSHIPS)) {
             changes.getOrDefault(key, Optional.ofNullable(entries.get(key)))
-                    .filter(former ->
-                            former.lease() != 0 && (change.value().isEmpty() || former.lease() != change.lease()))
-                    .ifPresent(former -> remember(key, new Replaced(former, change)));
+                    .filter(previous ->
+                            previous.lease() != 0 && (change.value().isEmpty() || previous.lease() != change.lease()))
+                    .ifPresent(previous -> remember(key, new Replaced(previous, change)));
         }
         changes.put(key, change.value().map(value -> new KvEntry(key, value, change.revision(), change.lease())));
         reached(change.revision());
     }
 
-    private void remember(String key, Replaced former) {
+    private void remember(String key, Replaced previous) {
         if (!replaced.containsKey(key)) {
             replacedKeys.add(key);
         }
-        replaced = replaced.with(List.of(key), same -> Optional.of(former));
+        replaced = replaced.with(List.of(key), same -> Optional.of(previous));
         if (replacedKeys.size() > MAX_REPLACED) {
             replaced = replaced.with(List.of(replacedKeys.remove()), oldest -> Optional.empty());
         }

@@ -73,9 +73,9 @@ public final class RecordSnapshot {
     public <T> PersistentMap<StoredRecord<T>> all(RecordType<T> type) {
         return this.<Parsed<T>>once(
                         type,
-                        former -> read(
+                        previous -> read(
                                 type,
-                                former.orElseGet(() -> new Parsed<>(RawRecords.none(type), PersistentMap.empty()))))
+                                previous.orElseGet(() -> new Parsed<>(RawRecords.none(type), PersistentMap.empty()))))
                 .records();
     }
 
@@ -89,9 +89,9 @@ public final class RecordSnapshot {
         return (V) found;
     }
 
-    private <T> Parsed<T> read(RecordType<T> type, Parsed<T> former) {
+    private <T> Parsed<T> read(RecordType<T> type, Parsed<T> previous) {
         RawRecords<T> raw = raw(type);
-        return new Parsed<>(raw, former.records().with(raw.changedSince(former.raw()), raw::read));
+        return new Parsed<>(raw, previous.records().with(raw.changedSince(previous.raw()), raw::read));
     }
 
     /** Returns the records of a type for a reader that does not need each version of each one. */
@@ -127,7 +127,7 @@ public final class RecordSnapshot {
     }
 
     /** Returns the former records of the holders of leaderships, by key, if this node observed the change. Only the most recent ones are available. */
-    public PersistentMap<Replaced> formerHolders() {
+    public PersistentMap<Replaced> previousHolders() {
         return replaced;
     }
 
@@ -137,7 +137,7 @@ public final class RecordSnapshot {
      * @param type identifies the object
      */
     public <V> V derived(Class<V> type, Function<RecordSnapshot, V> compute) {
-        return once(type, former -> compute.apply(this));
+        return once(type, previous -> compute.apply(this));
     }
 
     /**

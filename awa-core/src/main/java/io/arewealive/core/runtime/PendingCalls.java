@@ -22,7 +22,7 @@ public final class PendingCalls {
 
     private final Mailbox mailbox;
     private final StartupWait startup;
-    private final LogPosition position = new LogPosition();
+    private final KnownCommitIndex position = new KnownCommitIndex();
     private final AtomicLong lastToken = new AtomicLong();
     private final ConcurrentHashMap<Long, CompletableFuture<Object>> pending = new ConcurrentHashMap<>();
     private volatile boolean closed;

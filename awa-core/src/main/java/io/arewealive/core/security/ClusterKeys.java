@@ -184,8 +184,8 @@ public final class ClusterKeys {
     }
 
     /** Returns the files in the directory of the keys. */
-    ClusterPart clusterFiles() {
-        return new ClusterPart(file.toAbsolutePath().resolveSibling(".").normalize());
+    ClusterFiles clusterFiles() {
+        return new ClusterFiles(file.toAbsolutePath().resolveSibling(".").normalize());
     }
 
     /** Returns the certificate of the key that is in use. */

@@ -7,10 +7,10 @@ import java.util.List;
 /** Copies the cluster files that were created on another server, or the next stage of their keys. */
 final class ClusterPartImport {
 
-    private final ClusterPart source;
-    private final ClusterPart target;
+    private final ClusterFiles source;
+    private final ClusterFiles target;
 
-    ClusterPartImport(ClusterPart source, ClusterPart target) {
+    ClusterPartImport(ClusterFiles source, ClusterFiles target) {
         this.source = source;
         this.target = target;
     }
@@ -27,7 +27,7 @@ final class ClusterPartImport {
         if (keys.keys().isEmpty()) {
             throw new InitException(
                     Reason.BAD_INPUT,
-                    source.file(ClusterPart.KEYS) + " contains no private key; copy the correct file");
+                    source.file(ClusterFiles.KEYS) + " contains no private key; copy the correct file");
         }
         if (!exists) {
             target.copyFrom(source);
@@ -41,24 +41,24 @@ final class ClusterPartImport {
         if (!target.keys().sharesACertificateWith(keys)) {
             throw new InitException(
                     Reason.REFUSED,
-                    target.file(ClusterPart.KEYS) + " contains different keys from " + source.file(ClusterPart.KEYS)
+                    target.file(ClusterFiles.KEYS) + " contains different keys from " + source.file(ClusterFiles.KEYS)
                             + ", and none in common; to move this server to another cluster, first move cluster.* out of the directory");
         }
         if (!target.password().equals(source.password())) {
             throw new InitException(
                     Reason.REFUSED,
-                    source.file(ClusterPart.PASSWORD) + " contains a different password from "
-                            + target.file(ClusterPart.PASSWORD)
+                    source.file(ClusterFiles.PASSWORD) + " contains a different password from "
+                            + target.file(ClusterFiles.PASSWORD)
                             + "; to replace both, first move cluster.* out of the directory");
         }
         List<String> report = new ArrayList<>();
-        if (!target.equalsIn(source, ClusterPart.KEYS)) {
-            target.replaceKeys(source.bytes(ClusterPart.KEYS));
-            report.add("copied new keys to " + target.file(ClusterPart.KEYS) + ": " + KeyRotation.describe(keys)
+        if (!target.equalsIn(source, ClusterFiles.KEYS)) {
+            target.replaceKeys(source.bytes(ClusterFiles.KEYS));
+            report.add("copied new keys to " + target.file(ClusterFiles.KEYS) + ": " + KeyRotation.describe(keys)
                     + "; the previous file is kept as " + target.previousKeys());
         }
-        ClusterPart.ALL.stream()
-                .filter(name -> !name.equals(ClusterPart.KEYS) && !target.equalsIn(source, name))
+        ClusterFiles.ALL.stream()
+                .filter(name -> !name.equals(ClusterFiles.KEYS) && !target.equalsIn(source, name))
                 .forEach(name ->
                         report.add("kept " + target.file(name) + ", which differs from the one in " + source.file("")));
         return report.isEmpty()

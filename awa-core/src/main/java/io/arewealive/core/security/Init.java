@@ -20,7 +20,7 @@ public final class Init {
 
     private final InitRequest request;
     private final Path directory;
-    private final ClusterPart cluster;
+    private final ClusterFiles cluster;
     private final NodePart node;
     private final KeyMaker maker;
 
@@ -28,7 +28,7 @@ public final class Init {
         this.node = new NodePart(request.directory(), settings);
         this.request = request;
         this.directory = request.directory();
-        this.cluster = new ClusterPart(directory);
+        this.cluster = new ClusterFiles(directory);
         this.maker = KeyMaker.ofThisJava()
                 .withAlternative("run this command on a host that has keytool, and copy the files here with --from");
     }
@@ -75,12 +75,13 @@ public final class Init {
 
     private List<String> join(JoinClient client, Map<String, String> overrides) {
         Map<String, byte[]> files = client.fetch();
-        if (!files.keySet().containsAll(ClusterPart.ALL)) {
+        if (!files.keySet().containsAll(ClusterFiles.ALL)) {
             throw new InitException(
                     Reason.INCOMPLETE,
                     client.address() + " lacks some of the cluster's files; create a join token on another server");
         }
-        if (cluster.exists() && !Arrays.equals(cluster.bytes(ClusterPart.PASSWORD), files.get(ClusterPart.PASSWORD))) {
+        if (cluster.exists()
+                && !Arrays.equals(cluster.bytes(ClusterFiles.PASSWORD), files.get(ClusterFiles.PASSWORD))) {
             throw new InitException(
                     Reason.REFUSED,
                     directory.toAbsolutePath() + " contains the files of another cluster, " + cluster.clusterName()
@@ -96,7 +97,7 @@ public final class Init {
 
     /** Returns whether the directory contains the files of a cluster. */
     public static boolean hasCluster(Path directory) {
-        return new ClusterPart(directory).exists();
+        return new ClusterFiles(directory).exists();
     }
 
     private void giveToOwner() {
@@ -130,14 +131,14 @@ public final class Init {
     private List<String> cluster() {
         boolean there = cluster.exists();
         if (request.from().isPresent()) {
-            return new ClusterPartImport(new ClusterPart(request.from().get()), cluster).run(there);
+            return new ClusterPartImport(new ClusterFiles(request.from().get()), cluster).run(there);
         }
         if (there) {
             return keep();
         }
         String name = request.cluster().orElse(NewCluster.DEFAULT_NAME);
         cluster.write(new NewCluster(maker, new SecureRandom()).files(directory, name));
-        return List.of("made " + cluster.file(ClusterPart.SETTINGS) + " and cluster.*: the files of cluster " + name
+        return List.of("made " + cluster.file(ClusterFiles.SETTINGS) + " and cluster.*: the files of cluster " + name
                 + ", keys valid until " + until());
     }
 
@@ -158,7 +159,7 @@ public final class Init {
                 .findFirst()
                 .orElseThrow(() -> new InitException(
                         Reason.BAD_INPUT,
-                        cluster.file(ClusterPart.KEYS) + " contains no private key; copy the correct file"));
+                        cluster.file(ClusterFiles.KEYS) + " contains no private key; copy the correct file"));
     }
 
     private void makeDirectory() {

@@ -108,7 +108,7 @@ public final class JoinClient {
         for (int left = in.readUnsignedByte(); left > 0; left--) {
             String name = in.readUTF();
             int length = in.readInt();
-            if (!ClusterPart.isShared(name) || length < 0 || length > ClusterPart.MAX_FILE_BYTES) {
+            if (!ClusterFiles.isShared(name) || length < 0 || length > ClusterFiles.MAX_FILE_BYTES) {
                 throw new IOException("it sent an unexpected file");
             }
             byte[] content = new byte[length];

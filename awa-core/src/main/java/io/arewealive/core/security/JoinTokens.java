@@ -48,7 +48,7 @@ public final class JoinTokens {
      * @throws InitException if it cannot be stored, or if the keys were not created by {@link Init}
      */
     public JoinToken create(Instant expiry) {
-        ClusterPart cluster = keys.clusterFiles();
+        ClusterFiles cluster = keys.clusterFiles();
         if (!cluster.exists()) {
             throw new InitException(
                     Reason.REFUSED,

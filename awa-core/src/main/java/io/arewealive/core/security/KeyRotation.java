@@ -58,7 +58,7 @@ final class KeyRotation {
         if (!isStage || !file.entries().stream().allMatch(entry -> entry.alias().matches(ALIAS_PATTERN))) {
             throw new InitException(
                     Reason.REFUSED,
-                    directory.resolve(ClusterPart.KEYS)
+                    directory.resolve(ClusterFiles.KEYS)
                             + " does not have the form that awa init creates, so change its keys with the tool that created it;"
                             + " docs/security.md describes what each stage must contain");
         }
@@ -79,14 +79,14 @@ final class KeyRotation {
     }
 
     /** Executes the next stage on the file of one server, and returns a report with the next steps. */
-    static List<String> next(ClusterPart part, KeyMaker maker) {
+    static List<String> next(ClusterFiles part, KeyMaker maker) {
         KeyFile file = part.keys();
         int stage = new KeyRotation(maker, part.file(""), part.clusterName()).advance(file);
         part.replaceKeys(file.bytes());
         return List.of(
                 "stage " + stage + " of " + STAGES + ": " + describeStage(stage, file),
                 "the previous file is kept as " + part.previousKeys(),
-                "next: copy " + part.file(ClusterPart.KEYS)
+                "next: copy " + part.file(ClusterFiles.KEYS)
                         + " to the same path on every other server (mode 0600), and let each reload it, one after the"
                         + " other; awa status must show all of them online",
                 stage < STAGES

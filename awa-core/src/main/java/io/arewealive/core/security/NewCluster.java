@@ -37,16 +37,17 @@ final class NewCluster {
         String password = password(random);
         KeyFile keys = maker.make(directory, name, password);
         return Map.of(
-                ClusterPart.PASSWORD, line(password),
-                ClusterPart.KEYS, keys.bytes(),
-                ClusterPart.SNMP_AUTH, line(password(random)),
-                ClusterPart.SNMP_PRIV, line(password(random)),
-                ClusterPart.SETTINGS, settings(name));
+                ClusterFiles.PASSWORD, line(password),
+                ClusterFiles.KEYS, keys.bytes(),
+                ClusterFiles.SNMP_AUTH, line(password(random)),
+                ClusterFiles.SNMP_PRIV, line(password(random)),
+                ClusterFiles.SETTINGS, settings(name));
     }
 
     private static byte[] settings(String name) {
         return SETTINGS_TEMPLATE
-                .formatted(name, ClusterPart.KEYS, ClusterPart.PASSWORD, ClusterPart.SNMP_AUTH, ClusterPart.SNMP_PRIV)
+                .formatted(
+                        name, ClusterFiles.KEYS, ClusterFiles.PASSWORD, ClusterFiles.SNMP_AUTH, ClusterFiles.SNMP_PRIV)
                 .getBytes(StandardCharsets.UTF_8);
     }
 

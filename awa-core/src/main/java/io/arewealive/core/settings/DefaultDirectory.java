@@ -46,8 +46,8 @@ public record DefaultDirectory(Path path) {
 
     /** Moves the closed directory of this node out of the way, and returns its new place. */
     public Path setAside(NodeId node) throws IOException {
-        Path former = Files.createDirectories(root().resolve(".former"));
-        return BusyFiles.move(path, former.resolve(node.toString()), StandardCopyOption.ATOMIC_MOVE);
+        Path previous = Files.createDirectories(root().resolve(".former"));
+        return BusyFiles.move(path, previous.resolve(node.toString()), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path root() {

@@ -209,8 +209,7 @@ record CoreRules(String root) {
     ArchRule rulesThatReadRecordsHaveNoSideEffects() {
         return noClasses()
                 .that()
-                .resideInAnyPackage(
-                        under(Stream.of("packages.records", "packages.rules", "fleet.rules")))
+                .resideInAnyPackage(under(Stream.of("packages.records", "packages.rules", "fleet.rules")))
                 .should()
                 .dependOnClassesThat(describe(
                                 "do I/O, threads or logging",

@@ -81,11 +81,11 @@ class SuspendedViewIT {
     void anotherNodeAtTheAddressOfTheRowGetsNothing() {
         try (TestChannels all = TestChannels.overTcp(2)) {
             openSuspended(all, "127.0.0.1", 0, 1);
-            NodeId former = NodeId.random();
+            NodeId previous = NodeId.random();
             String address = "127.0.0.1:" + all.port(1);
-            all.channel(0).setMemberAddresses(Map.of(former, address, all.id(1), address), true);
+            all.channel(0).setMemberAddresses(Map.of(previous, address, all.id(1), address), true);
 
-            all.channel(0).send(former, Bytes.owning("for another".getBytes(UTF_8)));
+            all.channel(0).send(previous, Bytes.owning("for another".getBytes(UTF_8)));
             send(all, 0, 1, "for you");
 
             await().atMost(SOON).until(() -> all.received(1).texts().contains("for you"));
@@ -100,10 +100,10 @@ class SuspendedViewIT {
             all.add(all.options().listenOn("127.0.0.1", Ports.free(1).get(0), true));
             all.open(1);
             await().atMost(SOON).until(() -> all.seeEachOther(1));
-            NodeId former = NodeId.random();
-            open(all, 0, Map.of(former, "127.0.0.1:" + all.port(1)));
+            NodeId previous = NodeId.random();
+            open(all, 0, Map.of(previous, "127.0.0.1:" + all.port(1)));
 
-            all.channel(0).send(former, Bytes.owning("ping".getBytes(UTF_8)));
+            all.channel(0).send(previous, Bytes.owning("ping".getBytes(UTF_8)));
 
             await().atMost(SOON).until(() -> all.received(1).reachedMembers().contains(all.id(0)));
         }

@@ -118,10 +118,10 @@ class ApplicationAlertsIT {
     @Test
     @Tag("long")
     void problemOfAnInstanceWithoutReceiverIsDeliveredByAnotherOneAfterAQuietDeployment() throws Exception {
-        Awa former = application.start(withReceiver("a"));
-        write(former, "a");
+        Awa previous = application.start(withReceiver("a"));
+        write(previous, "a");
         write(application.start(withReceiver("b")), "b");
-        former.close();
+        previous.close();
         Awa asked = application.start(withReceiver("c"));
         write(asked, "c");
         HikariDataSource pool = application.pool(1);

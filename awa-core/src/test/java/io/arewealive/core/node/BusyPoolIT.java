@@ -138,8 +138,8 @@ class BusyPoolIT {
                 "CREATE SCHEMA shop AUTHORIZATION shop");
         HikariDataSource first = application.pool(3);
         first.setUsername("shop");
-        Awa former = application.start(instance("a").database(first).set("awa.lease", "1m"));
-        Leadership leadership = former.leadership("import");
+        Awa previous = application.start(instance("a").database(first).set("awa.lease", "1m"));
+        Leadership leadership = previous.leadership("import");
         long token =
                 awaiting().until(leadership::token, OptionalLong::isPresent).orElseThrow();
         awaiting().until(() -> application.count("pg_stat_activity WHERE usename = 'shop'") == 4);
@@ -151,9 +151,9 @@ class BusyPoolIT {
         application.exhaust(second); // fails after 30 s
         assertEquals(
                 Severity.INFO,
-                awaitProblem(former, ProblemCode.CONNECTION_LIMIT).severity());
+                awaitProblem(previous, ProblemCode.CONNECTION_LIMIT).severity());
         application.awaitWarning("AWA releases its dedicated connection");
-        write(former, "borrowing");
+        write(previous, "borrowing");
         assertEquals(OptionalLong.of(token), leadership.token());
     }
 

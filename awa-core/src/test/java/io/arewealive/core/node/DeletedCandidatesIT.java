@@ -34,9 +34,9 @@ class DeletedCandidatesIT {
             awaiting().until(() -> !cluster.sees("a", "c", NodeState.ONLINE));
 
             String ofOfflineNode = store(awa, offline, "c");
-            String ofFormerNamesake = store(awa, NodeId.random(), "b");
+            String ofPreviousNamesake = store(awa, NodeId.random(), "b");
 
-            awaiting().until(() -> awa.keyValue().getText(ofFormerNamesake).isEmpty());
+            awaiting().until(() -> awa.keyValue().getText(ofPreviousNamesake).isEmpty());
             awaiting().until(() -> candidates(awa), List.of(List.of("c"))::equals);
 
             awa.nodes().delete(offline, false).orElseThrow();

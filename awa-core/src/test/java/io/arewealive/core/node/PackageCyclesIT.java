@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.packages.records.DesiredPackageState;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.packages.records.PackageRecords;
-import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.kv.KvValue;
 import io.arewealive.status.Section;

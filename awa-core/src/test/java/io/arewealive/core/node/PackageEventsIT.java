@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.packages.records.PackageRecords;
-import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.packages.records.DesiredPackageState;
 import io.arewealive.core.packages.records.PackageRecords;
-import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.PackageChange;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
+import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.core.packages.records.Definitions;
 import io.arewealive.core.packages.records.DesiredPackageState;
 import io.arewealive.core.packages.records.PackageRecords;
 import io.arewealive.core.packages.records.PlacementConstraints;
-import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.PackageStatus.PackageState;

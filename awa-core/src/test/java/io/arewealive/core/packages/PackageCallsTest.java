@@ -243,7 +243,7 @@ class PackageCallsTest {
         Start start = calls(standby, Start.class).get(0);
         assertEquals(
                 List.of(Optional.of("n1"), isLost, 0),
-                List.of(start.before(), start.isFormerSilent(), start.attempt()));
+                List.of(start.before(), start.isPreviousSilent(), start.attempt()));
         assertEquals(List.of(), calls(holder, Start.class));
     }
 

@@ -10,7 +10,7 @@ import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
-import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.packages.SimHost.Word;
@@ -59,14 +59,14 @@ class SimServer implements LocalNode {
     private final LeadershipRules leaderships;
     private final RecordCache records = new RecordCache();
     private final Set<String> received = new HashSet<>();
-    private final List<SimSupervisor> formerSupervisors;
+    private final List<SimSupervisor> previousSupervisors;
     private final Queue<Runnable> inbox = new ArrayDeque<>();
     private SimSupervisor supervisor;
     private int nextChange;
     private int runs;
     private PackageDefinition definition = PackageDefinition.DEFAULT;
     private Optional<PackageDecision.Enter> candidacy = Optional.empty();
-    private Optional<Decision.Lead> lead = Optional.empty();
+    private Optional<LeadershipDecision.Lead> lead = Optional.empty();
     private long leftToken;
     private long endingToken;
     private Optional<Presence.Run> run = Optional.empty();
@@ -82,7 +82,7 @@ class SimServer implements LocalNode {
         this.host = host;
         this.cluster = host.cluster;
         this.leaderships = new LeadershipRules(host.incarnation(), "", new LeaseTiming(Duration.ofSeconds(3)));
-        this.formerSupervisors = List.copyOf(host.supervisors);
+        this.previousSupervisors = List.copyOf(host.supervisors);
         this.supervisor = new SimSupervisor(host, this);
         long revision = cluster.store.totals().revision();
         records.begin(cluster.store.withPrefix(KvKeys.OWN), revision, revision);
@@ -168,13 +168,13 @@ class SimServer implements LocalNode {
                                 false)));
         var snapshot = new ClusterSnapshot(
                 host.id, host.name, true, LeadershipStates.of(known).leaderships(), nodes, status.quorum());
-        for (Decision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {
-            if (decision instanceof Decision.Lead now) {
+        for (LeadershipDecision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {
+            if (decision instanceof LeadershipDecision.Lead now) {
                 lead = Optional.of(now);
-            } else if (decision instanceof Decision.Stop stop) {
+            } else if (decision instanceof LeadershipDecision.Stop stop) {
                 lead = Optional.empty();
                 endingToken = stop.token();
-            } else if (decision instanceof Decision.Write write) {
+            } else if (decision instanceof LeadershipDecision.Write write) {
                 send(
                         LeadershipCommands.command(write),
                         outcome -> leaderships.written(write.number(), outcome, cluster.now));
@@ -214,7 +214,7 @@ class SimServer implements LocalNode {
             enter(enter);
         } else if (decision instanceof PackageDecision.Leave) {
             candidacy = Optional.empty();
-            leftToken = lead.map(Decision.Lead::token).orElse(0L);
+            leftToken = lead.map(LeadershipDecision.Lead::token).orElse(0L);
             leaderships.withdraw(LEADERSHIP);
         } else if (decision instanceof PackageDecision.Resign resign) {
             leaderships.resign(LEADERSHIP, resign.pause(), cluster.now);
@@ -445,8 +445,8 @@ class SimServer implements LocalNode {
     }
 
     @Override
-    public boolean hasFormerSupervisor() {
-        return formerSupervisors.stream().anyMatch(SimSupervisor::isAlive);
+    public boolean hasPreviousSupervisor() {
+        return previousSupervisors.stream().anyMatch(SimSupervisor::isAlive);
     }
 
     @Override

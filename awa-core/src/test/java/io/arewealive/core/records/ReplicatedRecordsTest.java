@@ -97,7 +97,7 @@ class ReplicatedRecordsTest {
         write(new KvWrite.All(List.of(
                 new KvWrite.Grant(Duration.ofSeconds(3)),
                 new KvWrite.Set("awa/leadership/a", NUMBERS.write(1L), KvWrite.NEW_LEASE))));
-        assertTrue(records.snapshot().formerHolders().isEmpty());
+        assertTrue(records.snapshot().previousHolders().isEmpty());
 
         write(new KvWrite.Revoke(1));
 
@@ -108,7 +108,7 @@ class ReplicatedRecordsTest {
             write(new KvWrite.Revoke(lock));
         }
 
-        var replaced = records.snapshot().formerHolders().get("awa/leadership/a");
+        var replaced = records.snapshot().previousHolders().get("awa/leadership/a");
         assertEquals(NUMBERS.write(1L), replaced.entry().value());
         assertEquals("test", replaced.change().author());
     }

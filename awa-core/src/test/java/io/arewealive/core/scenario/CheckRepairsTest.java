@@ -10,7 +10,7 @@ import io.arewealive.check.CheckStatus;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
@@ -109,7 +109,8 @@ class CheckRepairsTest {
     @Test
     void missingProgramIsRepairedOnceForEachFailure() {
         schedule();
-        disk.started = Observation.of(StateCode.WRONG_ANSWER, "not found", Presence.UNKNOWN, Evidence.ONE_ACTION);
+        disk.started =
+                Observation.of(StateCode.WRONG_ANSWER, "not found", Presence.UNKNOWN, JustifiedRepair.ONE_ACTION);
         for (int failure = 0; failure < 2; failure++) {
             disk.state = disk.started;
             cluster.run(60);

@@ -9,7 +9,7 @@ import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceAction;
@@ -36,11 +36,12 @@ public final class Daemon {
 
     public static final Observation UP = Observation.HEALTHY;
     public static final Observation DOWN =
-            Observation.of(StateCode.SILENT, "refused", Presence.REFUSED, Evidence.RESTART);
-    static final Observation HUNG = Observation.of(StateCode.SILENT, "no answer", Presence.SILENT, Evidence.RESTART);
+            Observation.of(StateCode.SILENT, "refused", Presence.REFUSED, JustifiedRepair.RESTART);
+    static final Observation HUNG =
+            Observation.of(StateCode.SILENT, "no answer", Presence.SILENT, JustifiedRepair.RESTART);
     static final Observation WRONG =
-            Observation.of(StateCode.WRONG_ANSWER, "status 500", Presence.ANSWERING, Evidence.RESTART);
-    static final Observation OFF = Observation.of(StateCode.STOPPED, "off", Presence.ABSENT, Evidence.RESTART);
+            Observation.of(StateCode.WRONG_ANSWER, "status 500", Presence.ANSWERING, JustifiedRepair.RESTART);
+    static final Observation OFF = Observation.of(StateCode.STOPPED, "off", Presence.ABSENT, JustifiedRepair.RESTART);
 
     /** The name of the machine that may stop without a request. */
     static final String MAY_STOP = "nightly";

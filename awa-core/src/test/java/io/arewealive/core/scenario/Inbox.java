@@ -1,6 +1,6 @@
 package io.arewealive.core.scenario;
 
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.SendResult;
@@ -36,8 +36,8 @@ public final class Inbox {
         this.minimum = minimum;
     }
 
-    Receiver on(String node) {
-        return new Receiver() {
+    AlertReceiver on(String node) {
+        return new AlertReceiver() {
             @Override
             public String name() {
                 return name;

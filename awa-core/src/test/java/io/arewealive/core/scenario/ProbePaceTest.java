@@ -11,7 +11,7 @@ import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
@@ -142,7 +142,7 @@ class ProbePaceTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void singleRepairOfAMissingProgramIsIndependentOfOtherRepairs(boolean isMissingFirst) {
-        var missing = Observation.of(StateCode.WRONG_ANSWER, "not found", Presence.UNKNOWN, Evidence.ONE_ACTION);
+        var missing = Observation.of(StateCode.WRONG_ANSWER, "not found", Presence.UNKNOWN, JustifiedRepair.ONE_ACTION);
         web.asCheckOn(cluster.n2, "", Optional.empty());
         web.state = isMissingFirst ? missing : WRONG;
         web.started = isMissingFirst ? WRONG : missing;

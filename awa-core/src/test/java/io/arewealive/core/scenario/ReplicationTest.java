@@ -11,7 +11,7 @@ import io.arewealive.core.fleet.action.ActionEvents;
 import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.records.RejectedException;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that report their replication state. Each is known only to the node on its host. */
 @Tag("H17")
-class ReplicationTest {
+class ReplicationStateTest {
 
-    private static final Observation PRIMARY = UP.with(Replication.PRIMARY);
-    private static final Observation REPLICATING = UP.with(Replication.REPLICATING);
-    private static final Observation DISCONNECTED = UP.with(Replication.DISCONNECTED);
+    private static final Observation PRIMARY = UP.with(ReplicationState.PRIMARY);
+    private static final Observation REPLICATING = UP.with(ReplicationState.REPLICATING);
+    private static final Observation DISCONNECTED = UP.with(ReplicationState.DISCONNECTED);
     private static final String SWITCH = "n1 demote a, n2 promote b";
 
     private final Scenario cluster = new Scenario();
@@ -82,7 +82,7 @@ class ReplicationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DISCONNECTED", "PRIMARY"})
-    void outdatedStateDoesNotPermitASwitch(Replication real) {
+    void outdatedStateDoesNotPermitASwitch(ReplicationState real) {
         b.every(3_600);
         monitor();
         b.state = UP.with(real);
@@ -101,7 +101,7 @@ class ReplicationTest {
     @Test
     void briefFailureToReadTheStateDoesNotPermitASwitch() {
         monitor();
-        b.state = UP.with(Replication.UNKNOWN);
+        b.state = UP.with(ReplicationState.UNKNOWN);
 
         operator.services().switchMaster(operator.select("b"), ActionOptions.DEFAULT);
         cluster.run(5);
@@ -113,7 +113,7 @@ class ReplicationTest {
 
     @Test
     void serviceThatNeverReportsItsStateIsSwitchedWithoutDelay() {
-        b.state = UP.with(Replication.UNKNOWN);
+        b.state = UP.with(ReplicationState.UNKNOWN);
         a.on(cluster.n1);
         b.on(cluster.n2);
         cluster.run(5);
@@ -148,7 +148,7 @@ class ReplicationTest {
         monitor();
         b.state = DISCONNECTED;
         switch (situation) {
-            case "unknown" -> b.state = UP.with(Replication.UNKNOWN);
+            case "unknown" -> b.state = UP.with(ReplicationState.UNKNOWN);
             case "earlier version" -> cluster.n2.set(Map.of("protocol", 19L));
             case "dead" -> a.state = DOWN;
             case "demoted" -> a.state = DISCONNECTED;
@@ -241,7 +241,7 @@ class ReplicationTest {
 
     @ParameterizedTest
     @CsvSource({"PRIMARY, role-mismatch", "DISCONNECTED, replica-disconnected"})
-    void lastingProblemIsOneAlertAndNoAction(Replication real, String code) {
+    void lastingProblemIsOneAlertAndNoAction(ReplicationState real, String code) {
         monitor();
         b.state = UP.with(real);
 

@@ -13,7 +13,7 @@ import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
@@ -97,9 +97,9 @@ class RestartsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NONE", "ONE_ACTION", "ACTION"})
-    void failureThatARestartWouldNotEndOnlyAlerts(Evidence evidence) {
+    void failureThatARestartWouldNotEndOnlyAlerts(JustifiedRepair repair) {
         monitorEverywhere();
-        web.state = Observation.of(StateCode.WRONG_ANSWER, "status 429", Presence.ANSWERING, evidence);
+        web.state = Observation.of(StateCode.WRONG_ANSWER, "status 429", Presence.ANSWERING, repair);
         cluster.run(60);
 
         assertEquals(List.of(), cluster.events(EventType.ACTION));

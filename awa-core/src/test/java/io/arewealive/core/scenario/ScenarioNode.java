@@ -3,8 +3,8 @@ package io.arewealive.core.scenario;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.alerts.AlertController;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.MemoryAlertFile;
-import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.ShownProblems;
 import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.NodeSnapshot;
@@ -41,7 +41,7 @@ public final class ScenarioNode {
 
     public final String name;
     public final String host;
-    public final List<Receiver> receivers = new ArrayList<>();
+    public final List<AlertReceiver> receivers = new ArrayList<>();
 
     /** The problems that only this node observes. */
     public final List<Problem> problems = new ArrayList<>();

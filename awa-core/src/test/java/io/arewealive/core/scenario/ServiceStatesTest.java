@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.event.EventType;
 import io.arewealive.heartbeat.StateCode;
@@ -142,7 +142,7 @@ class ServiceStatesTest {
     void secondNodeConfirmsAMissingConnectionToAnotherHost(
             String host, StateCode code, Presence presence, boolean isConfirmed) {
         Daemon web = webOn(host, cluster.n1, cluster.n2, cluster.n3);
-        web.state = Observation.of(code, "it fails", presence, Evidence.NONE);
+        web.state = Observation.of(code, "it fails", presence, JustifiedRepair.NONE);
         cluster.await(2, 16, () -> web.stored().code() == code);
 
         assertEquals(

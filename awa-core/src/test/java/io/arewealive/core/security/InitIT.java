@@ -88,7 +88,7 @@ class InitIT {
 
         Map<String, String> one = contents("one");
         Map<String, String> two = contents("two");
-        ClusterPart.ALL.forEach(name -> assertEquals(one.get(name), two.get(name), name));
+        ClusterFiles.ALL.forEach(name -> assertEquals(one.get(name), two.get(name), name));
         assertEquals(modes("one"), modes("two"));
         assertEquals(
                 "127.0.0.1:7801,[::1],db-3", settings("two/node.properties").getProperty("awa.join"));
@@ -302,7 +302,7 @@ class InitIT {
     }
 
     private KeyFile keys(String directory) {
-        return new ClusterPart(home.resolve(directory)).keys();
+        return new ClusterFiles(home.resolve(directory)).keys();
     }
 
     private static String presented(KeyFile file) {

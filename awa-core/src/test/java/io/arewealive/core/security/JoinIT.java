@@ -50,7 +50,7 @@ class JoinIT {
     }
 
     private ClusterKeys open(Path directory) {
-        return ClusterKeys.open(directory.resolve(ClusterPart.KEYS), new ClusterPart(directory).password(), now::get);
+        return ClusterKeys.open(directory.resolve(ClusterFiles.KEYS), new ClusterFiles(directory).password(), now::get);
     }
 
     @ParameterizedTest
@@ -65,8 +65,8 @@ class JoinIT {
 
         now.set(expiry.minusMillis(1));
         join(keys, JoinToken.parse(token.text()), target);
-        for (String name : ClusterPart.ALL) {
-            assertTrue(new ClusterPart(orders).equalsIn(new ClusterPart(target), name), name);
+        for (String name : ClusterFiles.ALL) {
+            assertTrue(new ClusterFiles(orders).equalsIn(new ClusterFiles(target), name), name);
         }
     }
 
@@ -113,7 +113,7 @@ class JoinIT {
         assertTrue(assertThrows(InitException.class, () -> join(keys, token, other))
                 .getMessage()
                 .contains("another cluster"));
-        assertEquals("other", new ClusterPart(other).clusterName());
+        assertEquals("other", new ClusterFiles(other).clusterName());
     }
 
     @Test

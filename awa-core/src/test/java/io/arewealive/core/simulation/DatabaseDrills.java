@@ -95,23 +95,23 @@ final class DatabaseDrills {
 
     private void replaceAll() {
         begin("all instances replaced");
-        List<SimHost> former = simulation.running();
+        List<SimHost> previous = simulation.running();
         boolean isEphemeral = simulation.plan.lifetime() == Lifetime.EPHEMERAL;
         boolean isClean = simulation.random.nextBoolean() || !isEphemeral;
-        write(former.get(0), "first");
-        write(former.get(0), "last");
-        long token = lastToken(former.get(0));
-        simulation.faults.retire(former, isClean);
+        write(previous.get(0), "first");
+        write(previous.get(0), "last");
+        long token = lastToken(previous.get(0));
+        simulation.faults.retire(previous, isClean);
         if (isEphemeral
                 && !simulation.plan.work().contains(Plan.Work.PACKAGES)
-                && former.get(0).epoch.equals(Epoch.FIRST)
+                && previous.get(0).epoch.equals(Epoch.FIRST)
                 && simulation.random.nextInt(4) == 0) {
             begin("restore without any instance");
             database.restoreBackup();
             database.hasLostCommits = true;
         }
         IntStream.range(0, simulation.random.nextInt(1, 4))
-                .forEach(each -> simulation.add(former.stream().skip(each).findFirst()));
+                .forEach(each -> simulation.add(previous.stream().skip(each).findFirst()));
         simulation.progress.requireWork("the replacement of all instances");
 
         SimHost successor = simulation.running().get(0);
@@ -119,7 +119,7 @@ final class DatabaseDrills {
         if (!database.hasLostCommits) {
             assertTrue(successor.snapshot().keys().view().find("last").isPresent(), "the last write is lost");
             assertTrue(
-                    (!isClean && former.size() > 1) || successor.epoch.equals(former.get(0).epoch),
+                    (!isClean && previous.size() > 1) || successor.epoch.equals(previous.get(0).epoch),
                     "a needless new epoch");
         }
     }

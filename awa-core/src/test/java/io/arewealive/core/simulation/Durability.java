@@ -111,10 +111,10 @@ final class Durability {
         isTakenOverAfterLoss |= lacksConfirmed();
         history.commit = host.stored.snapshotIndex();
         history.beganNanos = simulation.cluster.nanos();
-        histories.forEach((epoch, former) -> require(
+        histories.forEach((epoch, earlier) -> require(
                 !simulation.plan.reliesOnDatabase()
                         || epoch.number() + 1 != host.epoch.number()
-                        || history.commit > former.commitInDatabase,
+                        || history.commit > earlier.commitInDatabase,
                 "a new epoch lacks committed entries of the database"));
     }
 
@@ -202,8 +202,8 @@ final class Durability {
     }
 
     /** Returns whether the voters of an epoch may have worked among themselves while a later one began. */
-    boolean wasCutOff(Epoch former, Epoch later) {
-        long silence = histories.get(later).beganNanos - histories.get(former).withoutDatabaseNanos;
+    boolean wasCutOff(Epoch earlier, Epoch later) {
+        long silence = histories.get(later).beganNanos - histories.get(earlier).withoutDatabaseNanos;
         return silence < SimDatabase.TIMEOUT.toNanos() - Simulation.SECOND;
     }
 

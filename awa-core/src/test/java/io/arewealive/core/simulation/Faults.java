@@ -216,7 +216,7 @@ final class Faults {
             } else {
                 end(host, random.nextBoolean());
             }
-            repairAfter(nanos, () -> simulation.add(Optional.of(host).filter(former -> !former.isUp())));
+            repairAfter(nanos, () -> simulation.add(Optional.of(host).filter(previous -> !previous.isUp())));
         }
     }
 

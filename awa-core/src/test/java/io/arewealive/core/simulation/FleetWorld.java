@@ -11,7 +11,7 @@ import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.NodeNames;
-import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.simulation.SimDaemon.State;
@@ -188,7 +188,7 @@ final class FleetWorld {
                 primary.isPrimary && primary.at(now()) == State.UP && now() - primary.stateEndNanos > SECOND;
         for (SimDaemon other : daemons) {
             require(
-                    !hasRunSteadily || other.replication(now()) != Replication.DISCONNECTED,
+                    !hasRunSteadily || other.replication(now()) != ReplicationState.DISCONNECTED,
                     "switch to a replica that lacks data",
                     other);
         }

@@ -174,7 +174,7 @@ final class HolderSimulation extends World {
         host.starts = host.starts.next(random.nextInt());
         host.driftPpm = random.nextInt(-4_000, 4_000);
         var application = new Application(host);
-        applications.removeIf(former -> former.host == host);
+        applications.removeIf(previous -> previous.host == host);
         applications.add(application);
         application.after(0, application.work::start);
     }

@@ -1,30 +1,23 @@
 package io.arewealive.core.simulation;
 
-import io.arewealive.command.CommandId;
-import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
 import io.arewealive.core.consensus.machine.NodeMachine;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.machine.context.SizeLimits;
 import io.arewealive.core.consensus.machine.context.Tuning;
 import io.arewealive.core.consensus.machine.membership.GracefulLeave;
-import io.arewealive.core.consensus.nodetable.TableEdit;
 import io.arewealive.core.consensus.raft.Entry;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
-import io.arewealive.core.consensus.raft.RaftMessage;
 import io.arewealive.core.consensus.raft.RaftTiming;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
 import io.arewealive.core.consensus.state.ClusterState;
-import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.OfflineLogSurvey;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LivenessTiming;
-import io.arewealive.core.consensus.step.Message;
-import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.consensus.step.Now;
 import io.arewealive.core.storage.log.Disk;
@@ -32,9 +25,6 @@ import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.MemoryDisk;
 import io.arewealive.core.storage.log.SimDisk;
-import io.arewealive.kv.KvEntry;
-import io.arewealive.kv.KvWrite;
-import io.arewealive.kv.Reading;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
@@ -44,22 +34,17 @@ import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -242,11 +227,11 @@ public final class LocalCluster {
     public void recover(int number) {
         SimHost host = host(number);
         Epoch next = host.epoch.next(new UUID(random.nextLong(), 1));
-        FileLog former = open(host);
-        var survivor = OfflineLogSurvey.of(host.clusterId.orElseThrow(), former.recovered())
+        FileLog previous = open(host);
+        var survivor = OfflineLogSurvey.of(host.clusterId.orElseThrow(), previous.recovered())
                 .recover(
                         host.id, next, new UUID(random.nextLong(), 2), now(host).wallMillis());
-        close(former);
+        close(previous);
         host.setDiskAside(disks.get());
         FileLog log = open(host);
         log.installSnapshot(new RaftEffect.PersistSnapshot(0, survivor.meta(), survivor.data(), true));

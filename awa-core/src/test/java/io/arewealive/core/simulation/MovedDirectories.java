@@ -159,7 +159,9 @@ final class MovedDirectories {
                 if (cluster.host(number).isUp()) {
                     var write = new KvWrite.Set("key" + writes++, KvValue.of("value"), 0);
                     tokens.put(
-                            number, cluster.client.write(number, cluster.client.newCommandId(number), write, Duration.ofMillis(250)));
+                            number,
+                            cluster.client.write(
+                                    number, cluster.client.newCommandId(number), write, Duration.ofMillis(250)));
                 }
             }
             cluster.run(Duration.ofMillis(Math.min(left, 1_000)));

@@ -4,9 +4,9 @@ import static io.arewealive.core.simulation.Simulation.MILLI;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 
 import io.arewealive.core.alerts.AlertController;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.AlertRecords;
 import io.arewealive.core.alerts.MemoryAlertFile;
-import io.arewealive.core.alerts.Receiver;
 import io.arewealive.core.alerts.receivers.ExtensionReceiver;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.Notice;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The real controller of alerts in one process, with a receiver that can be slow, fail, or accept a message without saying so. */
-final class SimAlerts implements Receiver {
+final class SimAlerts implements AlertReceiver {
     /** The problems that the status of this process has beside those of its state machine. */
     final List<Problem> injected = new ArrayList<>();
 
@@ -33,7 +33,7 @@ final class SimAlerts implements Receiver {
         this.process = process;
         var traps = new ExtensionReceiver(
                 "traps", new SimTraps(world, process), process.context.wall().get());
-        List<Receiver> receivers = hasReceiver ? List.of(this, traps) : List.of();
+        List<AlertReceiver> receivers = hasReceiver ? List.of(this, traps) : List.of();
         controller = new AlertController(
                 process.context,
                 this::status,

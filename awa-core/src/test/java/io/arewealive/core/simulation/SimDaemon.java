@@ -2,9 +2,9 @@ package io.arewealive.core.simulation;
 
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
-import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.heartbeat.StateCode;
 
@@ -28,30 +28,30 @@ final class SimDaemon {
     long stateEndNanos;
 
     enum State {
-        UP(StateCode.RUNNING, Presence.SERVING, Evidence.NONE),
-        DOWN(StateCode.SILENT, Presence.REFUSED, Evidence.RESTART),
-        HUNG(StateCode.SILENT, Presence.SILENT, Evidence.RESTART),
-        WRONG(StateCode.WRONG_ANSWER, Presence.ANSWERING, Evidence.RESTART),
-        DRAINING(StateCode.WRONG_ANSWER, Presence.ANSWERING, Evidence.RESTART),
+        UP(StateCode.RUNNING, Presence.SERVING, JustifiedRepair.NONE),
+        DOWN(StateCode.SILENT, Presence.REFUSED, JustifiedRepair.RESTART),
+        HUNG(StateCode.SILENT, Presence.SILENT, JustifiedRepair.RESTART),
+        WRONG(StateCode.WRONG_ANSWER, Presence.ANSWERING, JustifiedRepair.RESTART),
+        DRAINING(StateCode.WRONG_ANSWER, Presence.ANSWERING, JustifiedRepair.RESTART),
         /** It fails for less time than a confirmation takes. */
-        STUMBLING(StateCode.SILENT, Presence.SILENT, Evidence.RESTART),
+        STUMBLING(StateCode.SILENT, Presence.SILENT, JustifiedRepair.RESTART),
         /** It has too many clients. */
-        BUSY(StateCode.DATABASE_SILENT, Presence.ANSWERING, Evidence.NONE),
+        BUSY(StateCode.DATABASE_SILENT, Presence.ANSWERING, JustifiedRepair.NONE),
         /** Its probe cannot tell. */
-        HIDDEN(StateCode.UNKNOWN, Presence.UNKNOWN, Evidence.NONE);
+        HIDDEN(StateCode.UNKNOWN, Presence.UNKNOWN, JustifiedRepair.NONE);
 
         private final StateCode code;
         private final Presence presence;
-        private final Evidence evidence;
+        private final JustifiedRepair repair;
 
-        State(StateCode code, Presence presence, Evidence evidence) {
+        State(StateCode code, Presence presence, JustifiedRepair repair) {
             this.code = code;
             this.presence = presence;
-            this.evidence = evidence;
+            this.repair = repair;
         }
 
         Observation observation(String detail) {
-            return this == UP ? Observation.HEALTHY : Observation.of(code, detail, presence, evidence);
+            return this == UP ? Observation.HEALTHY : Observation.of(code, detail, presence, repair);
         }
     }
 
@@ -75,11 +75,11 @@ final class SimDaemon {
         isPrimary = role.equals(ServiceInfo.MASTER);
     }
 
-    Replication replication(long nanos) {
+    ReplicationState replication(long nanos) {
         if (isPrimary) {
-            return Replication.PRIMARY;
+            return ReplicationState.PRIMARY;
         }
-        return nanos < disconnectedUntilNanos ? Replication.DISCONNECTED : Replication.REPLICATING;
+        return nanos < disconnectedUntilNanos ? ReplicationState.DISCONNECTED : ReplicationState.REPLICATING;
     }
 
     /** Returns the state at this time. */

@@ -16,7 +16,7 @@ import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.records.StoredRecord;
@@ -108,7 +108,7 @@ final class SimFleet implements Background {
     private ObservingProbe probe(SimDaemon daemon, String key) {
         return (now, timeout) -> {
             Observation found = daemon.at(world.now()).observation(world.detail);
-            boolean isEvidence = found.justifies(Evidence.RESTART);
+            boolean isEvidence = found.justifies(JustifiedRepair.RESTART);
             failures.put(key, isEvidence ? failures.getOrDefault(key, 0) + 1 : 0);
             Deque<Boolean> latest = latestProbes.computeIfAbsent(key, any -> new ArrayDeque<>());
             latest.addFirst(isEvidence);
@@ -143,7 +143,7 @@ final class SimFleet implements Background {
         var check = new LocalCheck(FleetWorld.CHECK, machine);
         var service = Service.named(check.check()).withInterval(Duration.ofSeconds(2), Duration.ofSeconds(1), RETRIES);
         CheckRepair action = failure -> {
-            world.require(failure.justifies(Evidence.RESTART), "repair without evidence", daemon);
+            world.require(failure.justifies(JustifiedRepair.RESTART), "repair without evidence", daemon);
             world.repairedByCheck(daemon, process);
             return new CheckRepair.Result(CheckRepair.Outcome.SUCCEEDED, world.detail);
         };

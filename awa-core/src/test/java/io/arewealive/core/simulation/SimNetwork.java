@@ -1,67 +1,18 @@
 package io.arewealive.core.simulation;
 
-import io.arewealive.command.CommandId;
-import io.arewealive.command.Outcome;
-import io.arewealive.core.consensus.bootstrap.BootstrapMembers;
-import io.arewealive.core.consensus.machine.NodeMachine;
-import io.arewealive.core.consensus.machine.context.NodeSetup;
-import io.arewealive.core.consensus.machine.context.SizeLimits;
-import io.arewealive.core.consensus.machine.context.Tuning;
-import io.arewealive.core.consensus.machine.membership.GracefulLeave;
-import io.arewealive.core.consensus.nodetable.TableEdit;
-import io.arewealive.core.consensus.raft.Entry;
-import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.consensus.raft.Membership;
-import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.RaftMessage;
-import io.arewealive.core.consensus.raft.RaftTiming;
-import io.arewealive.core.consensus.raft.RecoveredState;
-import io.arewealive.core.consensus.raft.SnapshotMeta;
-import io.arewealive.core.consensus.state.ClusterState;
-import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.state.OfflineLogSurvey;
-import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
-import io.arewealive.core.consensus.step.LivenessTiming;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MessageCodec;
-import io.arewealive.core.consensus.step.NodeSnapshot;
-import io.arewealive.core.consensus.step.Now;
-import io.arewealive.core.storage.log.Disk;
-import io.arewealive.core.storage.log.FileLog;
-import io.arewealive.core.storage.log.LogOptions;
-import io.arewealive.core.storage.log.MemoryDisk;
-import io.arewealive.core.storage.log.SimDisk;
-import io.arewealive.kv.KvEntry;
-import io.arewealive.kv.KvWrite;
-import io.arewealive.kv.Reading;
-import io.arewealive.node.ChangeHash;
-import io.arewealive.node.Lifetime;
-import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.node.Votes;
-import io.arewealive.status.RemedyStyle;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongFunction;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** The network of a {@link LocalCluster}: connections, partitions, delayed and lost messages, and JGroups views. */
 public final class SimNetwork {
@@ -229,14 +180,15 @@ public final class SimNetwork {
             delay += random.nextInt(100) < slowPercent ? random.nextInt(400_000_000) : 0;
             var link = new Link(from.id, to);
             delay = Math.max(
-                    delay, lastArrival.getOrDefault(link, 0L) - timeline.nanos()); // messages on one connection stay in order
+                    delay,
+                    lastArrival.getOrDefault(link, 0L) - timeline.nanos()); // messages on one connection stay in order
             lastArrival.put(link, timeline.nanos() + delay);
         }
         if (from.clusterId.isPresent() && target.clusterId.isEmpty()) {
             timeline.postAfter(delay, to, new Input.ClusterFound(from.self.address()));
         }
-        timeline.postAfter(delay, to,
-                new Input.Received(from.id, from.clusterId.orElse(NO_CLUSTER), from.starts.last(), 0, copy));
+        timeline.postAfter(
+                delay, to, new Input.Received(from.id, from.clusterId.orElse(NO_CLUSTER), from.starts.last(), 0, copy));
     }
 
     /** The messages of a new connection wait for its handshake. */

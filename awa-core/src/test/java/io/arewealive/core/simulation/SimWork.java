@@ -18,7 +18,7 @@ import io.arewealive.core.failover.jobs.rules.ScheduleRules;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.LeadershipStates;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
-import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.failover.lock.SimLocks;
@@ -168,17 +168,17 @@ final class SimWork {
         wakeAfter(process.host.trueNanos(Math.max(0, Math.min(wait, snapshot.complete() ? 10 * SECOND : 20 * MILLI))));
     }
 
-    private void execute(Decision decision) {
-        if (decision instanceof Decision.Lead lead) {
+    private void execute(LeadershipDecision decision) {
+        if (decision instanceof LeadershipDecision.Lead lead) {
             world.work.reliesOn(lead.token(), process.host.trueNanos(lead.untilNanos()) + MAX_STOP_NANOS);
             begin(lead.name(), lead.token(), lead.untilNanos());
-        } else if (decision instanceof Decision.Stop stop) {
+        } else if (decision instanceof LeadershipDecision.Stop stop) {
             interrupted("leader task");
             report(random.nextLong(MAX_STOP_NANOS), () -> {
                 active.remove(stop.token());
                 leaderships.stopped(stop.name(), stop.token(), now());
             });
-        } else if (decision instanceof Decision.Write write) {
+        } else if (decision instanceof LeadershipDecision.Write write) {
             Consumer<Outcome> then = outcome -> report(0, () -> leaderships.written(write.number(), outcome, now()));
             context.store().submit(LeadershipCommands.command(write), write.timeout(), then);
         }

@@ -118,9 +118,9 @@ final class Simulation extends World {
     void add(Optional<SimHost> predecessor) {
         int number = cluster.hosts.size() + 1;
         Node fresh = LocalCluster.node(number);
-        Node former = predecessor.map(each -> each.self).orElse(fresh);
-        String name = Plan.any(random, fresh, former).name();
-        int port = Plan.any(random, fresh, former).port();
+        Node previous = predecessor.map(each -> each.self).orElse(fresh);
+        String name = Plan.any(random, fresh, previous).name();
+        int port = Plan.any(random, fresh, previous).port();
         var row = new Node(fresh.id(), name, fresh.host(), port, plan.lifetime(), Votes.AUTO, false, true, false);
         var host = new SimHost(row.id(), row, cluster.disks.get());
         host.replace = true;

@@ -55,7 +55,7 @@ final class EventsBean {
         List<Parameter> parameters = List.of(
                 Parameter.text("stream", "The event stream: cluster or local."),
                 Parameter.number("number", "events", "Returns events after this number; 0 for all."),
-                Limits.parameter(DEFAULT_EVENTS, MAX_EVENTS));
+                ListLimits.parameter(DEFAULT_EVENTS, MAX_EVENTS));
         return new Operation(
                 "since",
                 "Returns the stored events after the given event number, in ascending order, for"
@@ -72,10 +72,10 @@ final class EventsBean {
     }
 
     private static long number(Arguments arguments) {
-        return Limits.notNegative(arguments, "number");
+        return ListLimits.notNegative(arguments, "number");
     }
 
     private static int limit(Arguments arguments) {
-        return Limits.read(arguments, DEFAULT_EVENTS, MAX_EVENTS);
+        return ListLimits.read(arguments, DEFAULT_EVENTS, MAX_EVENTS);
     }
 }

@@ -50,7 +50,7 @@ final class KeyValueBean {
                         Parameter.text(
                                 AFTER,
                                 "Name of the child after which the listing starts; empty to start with the first child."),
-                        Limits.parameter(DEFAULT_CHILDREN, KeyValue.MAX_RESULTS),
+                        ListLimits.parameter(DEFAULT_CHILDREN, KeyValue.MAX_RESULTS),
                         consistency(),
                         timeout())))
                 .operations(KeyValueWrites.of(cluster))
@@ -89,7 +89,7 @@ final class KeyValueBean {
                         arguments.exactText(DIRECTORY),
                         arguments.has(AFTER) ? arguments.exactText(AFTER) : "",
                         arguments.has(AFTER)
-                                ? Limits.read(arguments, DEFAULT_CHILDREN, KeyValue.MAX_RESULTS)
+                                ? ListLimits.read(arguments, DEFAULT_CHILDREN, KeyValue.MAX_RESULTS)
                                 : DEFAULT_CHILDREN,
                         consistency(arguments),
                         Timeouts.LOG.read(arguments))));
@@ -115,12 +115,12 @@ final class KeyValueBean {
                 List.of(
                         Parameter.text(PREFIX, "Prefix of the keys; empty for all."),
                         Parameter.number(REVISION, "changes", "Returns changes after this revision; 0 for all."),
-                        Limits.parameter(DEFAULT_CHANGES, KeyValue.MAX_RESULTS),
+                        ListLimits.parameter(DEFAULT_CHANGES, KeyValue.MAX_RESULTS),
                         LongPollWaiters.parameter("change")),
                 arguments -> KvChangesShape.SHAPE.row(polls.changes(
                         arguments.exactText(PREFIX),
-                        Limits.notNegative(arguments, REVISION),
-                        Limits.read(arguments, DEFAULT_CHANGES, KeyValue.MAX_RESULTS),
+                        ListLimits.notNegative(arguments, REVISION),
+                        ListLimits.read(arguments, DEFAULT_CHANGES, KeyValue.MAX_RESULTS),
                         LongPollWaiters.read(arguments))));
     }
 

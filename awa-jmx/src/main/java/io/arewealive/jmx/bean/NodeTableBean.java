@@ -157,9 +157,10 @@ final class NodeTableBean {
                 ChangesSinceShape.SHAPE.type(),
                 List.of(
                         Parameter.number("version", "changes", "Returns changes after this version; 0 for all."),
-                        Limits.parameter(DEFAULT_CHANGES, 100_000)),
+                        ListLimits.parameter(DEFAULT_CHANGES, 100_000)),
                 arguments -> ChangesSinceShape.SHAPE.row(table.changesSince(
-                        Limits.notNegative(arguments, "version"), Limits.read(arguments, DEFAULT_CHANGES, 100_000))));
+                        ListLimits.notNegative(arguments, "version"),
+                        ListLimits.read(arguments, DEFAULT_CHANGES, 100_000))));
     }
 
     private static Parameter nodeParameter() {

@@ -89,7 +89,7 @@ final class PeersCheck {
         if (self.isEmpty()) {
             return Finding.warn(SUBJECT, cannot + "no server is running here", there);
         }
-        Optional<Set<InetAddress>> callers = Connections.to(self.get().port());
+        Optional<Set<InetAddress>> callers = TcpConnections.to(self.get().port());
         if (callers.isPresent() && Arrays.stream(addresses).anyMatch(callers.get()::contains)) {
             return Finding.ok(
                     SUBJECT,

@@ -107,7 +107,7 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
                     end = Math.min(end, System.nanoTime() + GRACE_PERIOD.toNanos());
                 }
                 Response present = attempt.answer().get();
-                best = best.filter(former -> !present.isBetterThan(former)).or(attempt::answer);
+                best = best.filter(previous -> !present.isBetterThan(previous)).or(attempt::answer);
                 if (present.status().quorum()) {
                     break;
                 }

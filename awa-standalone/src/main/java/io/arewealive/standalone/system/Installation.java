@@ -67,10 +67,10 @@ public record Installation(boolean isPackage) {
 
     /** Returns the command for root after which the packaged server belongs to no cluster. It deletes nothing. */
     public static String resetCommand() {
-        String former = DATA + ".old";
+        String previous = DATA + ".old";
         return (Ownership.isRoot() || isServiceUser() ? "" : "sudo ") + "sh -c '" + SYSTEMCTL
-                + " stop awa; mv -T --backup=numbered " + DATA + " " + former + " && install -d -o " + USER + " -g "
-                + USER + " -m 750 " + DATA + " && mv /etc/awa/cluster.* " + former + "'";
+                + " stop awa; mv -T --backup=numbered " + DATA + " " + previous + " && install -d -o " + USER + " -g "
+                + USER + " -m 750 " + DATA + " && mv /etc/awa/cluster.* " + previous + "'";
     }
 
     /** Returns whether systemd manages this machine, which is not the case in most containers. */

@@ -21,13 +21,13 @@ class AddressesIT {
     @TempDir
     private Path home;
 
-    private Box first;
-    private Box second;
+    private LaunchedServer first;
+    private LaunchedServer second;
 
     @BeforeEach
     void prepare() {
-        first = new Box(home, "db-1").withoutDatabase();
-        second = new Box(home, "db-2").withoutDatabase();
+        first = new LaunchedServer(home, "db-1").withoutDatabase();
+        second = new LaunchedServer(home, "db-2").withoutDatabase();
     }
 
     @AfterEach
@@ -67,15 +67,15 @@ class AddressesIT {
 
     private void awaitBothOnline() {
         second.awaitServing();
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> second.status().getJsonObject("summary").getInt("online") == 2);
         assertEquals(2, first.status().getJsonArray("nodes").size());
     }
 
-    private static void write(Box box, String host) throws IOException {
+    private static void write(LaunchedServer server, String host) throws IOException {
         Files.writeString(
-                box.directory().resolve("cluster_info.json"),
-                "{\"my_name\": \"" + box.name() + "\", \"my_host\": \"" + host + "\", \"my_port\": " + box.port()
+                server.directory().resolve("cluster_info.json"),
+                "{\"my_name\": \"" + server.name() + "\", \"my_host\": \"" + host + "\", \"my_port\": " + server.port()
                         + "}");
     }
 }

@@ -32,20 +32,20 @@ record Agent(String address) {
             Pattern.compile("\\.([\\d.]+) = (?:(?<type>[\\w-]+): )?(?<value>.*)", Pattern.DOTALL);
 
     /** Enables the agent of a server before its start, on a free port. */
-    static void prepare(Box box) {
+    static void prepare(LaunchedServer server) {
         try {
             Files.createFile(
-                    file(box), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                    file(server), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(
-                    file(box),
+                    file(server),
                     "awa.snmp.enabled=true\nawa.snmp.port=" + Ports.free() + "\nawa.snmp.v2c.community=look\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static Agent of(Box box) {
-        try (Stream<String> lines = Files.lines(file(box))) {
+    static Agent of(LaunchedServer server) {
+        try (Stream<String> lines = Files.lines(file(server))) {
             return new Agent("127.0.0.1:"
                     + lines.filter(line -> line.startsWith("awa.snmp.port="))
                             .map(line -> line.substring(line.indexOf('=') + 1))
@@ -56,8 +56,8 @@ record Agent(String address) {
         }
     }
 
-    private static Path file(Box box) {
-        return box.directory().resolve("awa.properties");
+    private static Path file(LaunchedServer server) {
+        return server.directory().resolve("awa.properties");
     }
 
     /**
@@ -66,7 +66,7 @@ record Agent(String address) {
      */
     Map<String, String> walk(String below) {
         assumeTrue(Files.isExecutable(WALK), WALK + " is not installed; .ci/run installs it");
-        Box.Result result = Launcher.run(
+        LaunchedServer.Result result = Launcher.run(
                 Path.of("/"),
                 List.of(WALK.toString(), "-v2c", "-c", "look", "-m", "", "-Onx", "-t", "5", address, ROOT + below));
         assertEquals("exit 0", result.toString().substring(0, 6), result::toString);

@@ -72,7 +72,7 @@ class BeanCyclesIT {
                 assertTrue(second.awaitJoined(Duration.ofSeconds(60)));
                 assertTrue(other.awaitJoined(Duration.ofSeconds(60)));
                 await("each shows the nodes of its own cluster")
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> names("type=Node,*").size() == 5);
 
                 Set<String> withJGroups = types("cluster=orders,node=web-1,*");

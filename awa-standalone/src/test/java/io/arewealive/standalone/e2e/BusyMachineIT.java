@@ -26,7 +26,7 @@ class BusyMachineIT {
     void keepsLeaderWhileTwoThreadsSpinOnEachCore() {
         try (var service = Service.start(home, 3)) {
             // Beside other tests, instances that are still loading their classes can miss the first renewals.
-            await().atMost(Box.LONGEST).until(() -> service.acts().runs() >= 3);
+            await().atMost(LaunchedServer.LONGEST).until(() -> service.acts().runs() >= 3);
             service.awaitLeader();
             int elections = service.acts().tokens();
 

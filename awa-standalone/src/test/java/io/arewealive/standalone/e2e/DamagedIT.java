@@ -41,18 +41,18 @@ class DamagedIT {
 
     @Test
     void reportsDamagedFilesAndIsReplacedAsDocumented() throws Exception {
-        try (Boxes cluster = Boxes.withDatabases(home, 3)) {
-            Box damaged = cluster.box(3);
+        try (LaunchedCluster cluster = LaunchedCluster.withDatabases(home, 3)) {
+            LaunchedServer damaged = cluster.server(3);
             try (Server server = damaged.connect()) {
                 for (int i = 0; i < 5; i++) {
                     assertInstanceOf(Outcome.Done.class, server.nodes().add("row-" + i, "127.1.0.1", 80));
                 }
             }
             damaged.kill9();
-            List<Box> others = cluster.boxes().subList(0, 2);
-            others.forEach(box -> await("the killed server is reported offline")
-                    .atMost(Box.LONGEST)
-                    .until(() -> stateOf(damaged, box) == NodeState.OFFLINE));
+            List<LaunchedServer> others = cluster.servers().subList(0, 2);
+            others.forEach(host -> await("the killed server is reported offline")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> stateOf(damaged, host) == NodeState.OFFLINE));
             Path whole = home.resolve("whole");
             copy(damaged.data(), whole);
             List<List<Event>> before = others.stream().map(DamagedIT::events).toList();
@@ -76,36 +76,36 @@ class DamagedIT {
     }
 
     /** Applies the damage, lets a server start on it, and restores all files. */
-    private void assertRefused(Box box, String named, Damage damage) throws IOException {
-        damage.apply(box.data());
+    private void assertRefused(LaunchedServer host, String named, Damage damage) throws IOException {
+        damage.apply(host.data());
         boolean withIdentity = named.equals("identity"); // otherwise, the start counter in that file has changed
-        Map<String, String> before = contents(box.data(), withIdentity);
+        Map<String, String> before = contents(host.data(), withIdentity);
 
-        Box.Result refused = box.awa("server", "--no-input");
+        LaunchedServer.Result refused = host.awa("server", "--no-input");
 
         assertEquals(74, refused.code(), () -> named + ": " + refused);
         assertEquals(1, refused.err().lines().count(), refused::toString);
         assertTrue(refused.err().contains(named), () -> named + ": " + refused);
         assertTrue(refused.err().contains("docs/recovery.md") || refused.err().contains("replace"), refused::toString);
-        assertEquals(before, contents(box.data(), withIdentity), () -> named + ": something has changed; " + refused);
-        delete(box.data());
-        copy(home.resolve("whole"), box.data());
+        assertEquals(before, contents(host.data(), withIdentity), () -> named + ": something has changed; " + refused);
+        delete(host.data());
+        copy(home.resolve("whole"), host.data());
     }
 
-    private static void replace(Boxes cluster, Box damaged) throws IOException {
+    private static void replace(LaunchedCluster cluster, LaunchedServer damaged) throws IOException {
         Files.move(damaged.data(), damaged.directory().resolve("damaged"));
-        Box other = cluster.box(1);
-        Box.Result deleted = other.awa("node", "delete", damaged.name());
+        LaunchedServer other = cluster.server(1);
+        LaunchedServer.Result deleted = other.awa("node", "delete", damaged.name());
         assertEquals(0, deleted.code(), deleted::toString);
         damaged.start("--join", other.address());
         cluster.awaitAllOnline();
         assertEquals(0, damaged.awa("node", "show", "row-4").code());
     }
 
-    private static NodeState stateOf(Box box, Box viewer) {
+    private static NodeState stateOf(LaunchedServer host, LaunchedServer viewer) {
         try (Server server = viewer.connect()) {
             return server.status().nodes().stream()
-                    .filter(node -> node.name().equals(box.name()))
+                    .filter(node -> node.name().equals(host.name()))
                     .findFirst()
                     .orElseThrow()
                     .state();
@@ -113,8 +113,8 @@ class DamagedIT {
     }
 
     /** Returns the events about the damaged server. On a busy machine, the other two may suspect each other. */
-    private static List<Event> events(Box box) {
-        try (Server server = box.connect()) {
+    private static List<Event> events(LaunchedServer host) {
+        try (Server server = host.connect()) {
             return server.events().since(EventStream.LOCAL, 0, 1_000).stream()
                     .filter(event -> event.subject().equals("db-3"))
                     .toList();

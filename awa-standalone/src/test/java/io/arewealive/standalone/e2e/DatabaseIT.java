@@ -34,36 +34,36 @@ class DatabaseIT {
     @TempDir
     private Path home;
 
-    private Box box;
+    private LaunchedServer host;
     private Path database;
     private Path older;
 
     @BeforeEach
     void start() throws Exception {
-        box = new Box(home, "db-1");
-        database = box.data().resolve("db");
+        host = new LaunchedServer(home, "db-1");
+        database = host.data().resolve("db");
         older = home.resolve("older");
-        box.start("--first").awaitServing();
+        host.start("--first").awaitServing();
         write("a");
-        awaitWritten(Picture.of(box));
-        assertEquals(0, box.stop(), box.log());
+        awaitWritten(Picture.of(host));
+        assertEquals(0, host.stop(), host.log());
         copy(database, older);
-        box.start().awaitServing();
+        host.start().awaitServing();
         write("b");
     }
 
     @AfterEach
     void close() {
-        box.close();
+        host.close();
     }
 
     @Test
     @Tag("A19")
     @Tag("long")
     void rebuildsDamagedDeletedOrOldDatabase() throws Exception {
-        Picture before = Picture.of(box).assertConsistent("before");
+        Picture before = Picture.of(host).assertConsistent("before");
         awaitWritten(before);
-        assertEquals(0, box.stop(), box.log());
+        assertEquals(0, host.stop(), host.log());
         assertSqlShows(before);
 
         delete(database);
@@ -83,16 +83,16 @@ class DatabaseIT {
     @Tag("A19")
     @Tag("long")
     void repairsDatabaseOfKilledServer() throws Exception {
-        Picture before = Picture.of(box).assertConsistent("before");
+        Picture before = Picture.of(host).assertConsistent("before");
         awaitWritten(before);
-        box.kill9();
+        host.kill9();
         Path statements = database.resolve("awa.log");
         flipBytesInTheMiddle(statements);
         String damaged = Files.readString(statements, StandardCharsets.ISO_8859_1);
 
-        box.start().awaitServing();
+        host.start().awaitServing();
         await("the damaged file, which contains the hash too, is replaced")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .ignoreException(NoSuchFileException.class)
                 .until(() -> !Files.readString(statements, StandardCharsets.ISO_8859_1)
                         .startsWith(damaged));
@@ -104,7 +104,7 @@ class DatabaseIT {
     private void awaitWritten(Picture picture) {
         Path statements = database.resolve("awa.log");
         await("the database contains " + picture.hash())
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> Files.exists(statements)
                         && Files.readString(statements, StandardCharsets.ISO_8859_1)
                                 .contains(picture.hash().toString()));
@@ -112,7 +112,7 @@ class DatabaseIT {
 
     /** Adds, moves and deletes rows. */
     private void write(String prefix) {
-        try (Server server = box.connect()) {
+        try (Server server = host.connect()) {
             var nodes = server.nodes();
             for (int i = 0; i < WRITES; i++) {
                 String name = prefix + i / 3;
@@ -134,15 +134,15 @@ class DatabaseIT {
     }
 
     private void assertSameAfterStart(Picture before, String what) throws Exception {
-        box.start().awaitServing();
+        host.start().awaitServing();
         assertSameAfterStop(before, what);
     }
 
     private void assertSameAfterStop(Picture before, String what) throws Exception {
-        Picture after = Picture.of(box).assertConsistent(what);
+        Picture after = Picture.of(host).assertConsistent(what);
         assertEquals(before, after, what);
         awaitWritten(after);
-        assertEquals(0, box.stop(), box.log());
+        assertEquals(0, host.stop(), host.log());
         assertSqlShows(before);
     }
 

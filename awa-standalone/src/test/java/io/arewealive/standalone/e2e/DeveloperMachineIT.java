@@ -37,7 +37,8 @@ class DeveloperMachineIT {
 
         try (var server = AwaProcess.start(home, "server", "--first")) {
             server.awaitServing();
-            await().atMost(Box.LONGEST).until(() -> awa("status").out().contains("1 of 1 online"));
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> awa("status").out().contains("1 of 1 online"));
             succeed("kv", "set", "greeting", "this & that");
             assertEquals("this & that\n", succeed("kv", "get", "greeting"));
             String settings =
@@ -63,7 +64,7 @@ class DeveloperMachineIT {
     void commandsFindEmbeddedNodeOnlyWhileItRuns() throws Exception {
         Process service = EmbeddedCommandsIT.startService(home, home.resolve("web-1"));
         try {
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> awa("status", "--data", "web-1").out().contains("Cluster orders: 1 of 1 online"));
         } finally {
             service.destroyForcibly().waitFor();
@@ -98,7 +99,8 @@ class DeveloperMachineIT {
 
         try (var server = AwaProcess.start(home, "server", "--first", "--port", Integer.toString(Ports.free()))) {
             server.awaitServing();
-            await().atMost(Box.LONGEST).until(() -> awa("status").out().contains(", master "));
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> awa("status").out().contains(", master "));
 
             assertEquals(0, awa("status").code());
             assertEquals(

@@ -38,30 +38,30 @@ record EarlierRelease(Path launcher) {
 
     /** Builds the previous release, or skips the test in a checkout without history. On a CI server, .ci/compare-api fails in that case. */
     static EarlierRelease previous() throws Exception {
-        Box.Result found = Launcher.run(Path.of("."), List.of("sh", "-c", "git cat-file -e " + PREVIOUS));
+        LaunchedServer.Result found = Launcher.run(Path.of("."), List.of("sh", "-c", "git cat-file -e " + PREVIOUS));
         assumeTrue(found.code() == 0, "this checkout lacks commit " + PREVIOUS + "; run git fetch --unshallow");
         return build(PREVIOUS);
     }
 
     /** Starts a server of this release for the first time. */
-    void start(Box box, Box first) {
-        if (box.equals(first)) {
-            startWith(box, "--first");
+    void start(LaunchedServer server, LaunchedServer first) {
+        if (server.equals(first)) {
+            startWith(server, "--first");
         } else {
-            startWith(box, "--join", first.address());
+            startWith(server, "--join", first.address());
         }
     }
 
     /** Starts a server of this release. One that has data needs no option. */
-    void startWith(Box box, String... options) {
-        box.startCommand(Stream.concat(Stream.of(launcher.toString(), "server"), Stream.of(options))
+    void startWith(LaunchedServer server, String... options) {
+        server.startCommand(Stream.concat(Stream.of(launcher.toString(), "server"), Stream.of(options))
                         .toList())
                 .awaitServing();
     }
 
-    Box.Result awa(Box box, String... arguments) {
+    LaunchedServer.Result awa(LaunchedServer server, String... arguments) {
         return Launcher.run(
-                box.directory(),
+                server.directory(),
                 Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments))
                         .toList());
     }

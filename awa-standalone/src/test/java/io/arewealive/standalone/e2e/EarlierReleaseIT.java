@@ -32,44 +32,44 @@ class EarlierReleaseIT {
     @ParameterizedTest
     @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
-        try (Box box = new Box(home, "db-1")) {
-            unpack(release, "data.zip", box.data());
-            Readers.prepare(box);
-            Readers.add(box, "awa.cluster=orders");
-            box.start().awaitServing();
+        try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
+            unpack(release, "data.zip", server.data());
+            Readers.prepare(server);
+            Readers.add(server, "awa.cluster=orders");
+            server.start().awaitServing();
 
             assertEquals(
                     List.of("1", "2", "3", "4"),
-                    box.awa("kv", "list", "jobs").out().lines().toList());
-            assertHas(box.awa("kv", "get", "jobs/2"), "größer als 2");
-            assertHas(box.awa("kv", "get", "jobs/4"), "after the backup");
-            assertHas(box.awa("node", "list"), "db-2");
-            assertFalse(box.awa("node", "list").out().contains("db-3"));
-            assertHas(box.awa("changes"), "db-3");
-            assertHas(box.awa("events"), "db-1 is the master");
-            assertHas(box.awa("config", "show"), "awa.profile=fast");
-            assertHas(box.awa("check", "list"), "disk");
-            Readers.assertAllWork(box);
+                    server.awa("kv", "list", "jobs").out().lines().toList());
+            assertHas(server.awa("kv", "get", "jobs/2"), "größer als 2");
+            assertHas(server.awa("kv", "get", "jobs/4"), "after the backup");
+            assertHas(server.awa("node", "list"), "db-2");
+            assertFalse(server.awa("node", "list").out().contains("db-3"));
+            assertHas(server.awa("changes"), "db-3");
+            assertHas(server.awa("events"), "db-1 is the master");
+            assertHas(server.awa("config", "show"), "awa.profile=fast");
+            assertHas(server.awa("check", "list"), "disk");
+            Readers.assertAllWork(server);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void restoresBackupOfEarlierRelease(String release) throws Exception {
-        try (Box box = new Box(home, "db-1")) {
-            Path backup = box.directory().resolve("orders.backup");
+        try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
+            Path backup = server.directory().resolve("orders.backup");
             Files.write(backup, stored(release, "orders.backup"));
-            Readers.prepare(box);
-            Readers.add(box, "awa.cluster=orders");
+            Readers.prepare(server);
+            Readers.add(server, "awa.cluster=orders");
 
-            Box.Result restored = box.awa("restore", backup.toString());
+            LaunchedServer.Result restored = server.awa("restore", backup.toString());
             assertEquals(0, restored.code(), restored::toString);
-            box.start().awaitServing();
+            server.start().awaitServing();
 
-            assertHas(box.awa("kv", "get", "jobs/3"), "größer als 3");
-            assertHas(box.awa("node", "list"), "db-2");
-            assertHas(box.awa("config", "show"), "awa.profile=fast");
-            Readers.assertAllWork(box);
+            assertHas(server.awa("kv", "get", "jobs/3"), "größer als 3");
+            assertHas(server.awa("node", "list"), "db-2");
+            assertHas(server.awa("config", "show"), "awa.profile=fast");
+            Readers.assertAllWork(server);
         }
     }
 
@@ -78,7 +78,8 @@ class EarlierReleaseIT {
     void acceptsSettingsOfEarlierRelease(String release) throws Exception {
         Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
 
-        Box.Result checked = Launcher.run(home, Launcher.command("config", "check", "--config", file.toString()));
+        LaunchedServer.Result checked =
+                Launcher.run(home, Launcher.command("config", "check", "--config", file.toString()));
 
         assertEquals(0, checked.code(), checked::toString);
         assertFalse(checked.toString().contains("unknown"), checked::toString);
@@ -94,20 +95,20 @@ class EarlierReleaseIT {
     @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
     void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
         String port = Integer.toString(Ports.free());
-        try (Box box = new Box(home, "db-1")) {
-            unpack(release, "data.zip", box.data());
-            MarkerPackage.configure(box, home, """
+        try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
+            unpack(release, "data.zip", server.data());
+            MarkerPackage.configure(server, home, """
                     awa.cluster=orders
                     awa.security.allow-readable-secrets=true
                     awa.jmx.users.alice.password=as-it-was-before
                     awa.jmx.users.alice.role=operator
                     awa.jmx.port=""" + port);
             Files.write(home.resolve("packages/disk.properties"), stored(release, "disk.properties"));
-            box.start().awaitServing();
+            server.start().awaitServing();
 
-            new MarkerPackage(home, "disk").awaitState(box, "running on db-1");
+            new MarkerPackage(home, "disk").awaitState(server, "running on db-1");
             assertHas(run(release, "Client", "127.0.0.1:" + port, "alice", "as-it-was-before"), "all as before");
-            assertHas(box.awa("kv", "get", "client"), "was here");
+            assertHas(server.awa("kv", "get", "client"), "was here");
         }
     }
 
@@ -127,22 +128,22 @@ class EarlierReleaseIT {
     })
     void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
         unpack(release, "instance.zip", home);
-        long formerToken = token(Files.readString(home.resolve("output")));
+        long previousToken = token(Files.readString(home.resolve("output")));
 
-        Box.Result ran = run(release, "Instance", instance, Integer.toString(Ports.free()));
+        LaunchedServer.Result ran = run(release, "Instance", instance, Integer.toString(Ports.free()));
 
         assertHas(ran, "value " + value);
         if (!release.equals("protocol-8")) {
             assertHas(ran, "job nightly PAUSED");
         }
-        assertTrue(token(ran.out()) > formerToken, ran::toString);
+        assertTrue(token(ran.out()) > previousToken, ran::toString);
     }
 
     private static long token(String output) {
         return Long.parseLong(output.replaceFirst("(?sm).*^token (\\d+)$.*", "$1"));
     }
 
-    private Box.Result run(String release, String program, String... arguments) throws IOException {
+    private LaunchedServer.Result run(String release, String program, String... arguments) throws IOException {
         Files.write(home.resolve(program + ".class"), stored(release, program + ".class"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -151,12 +152,12 @@ class EarlierReleaseIT {
                 home + ":" + System.getProperty("java.class.path"),
                 program));
         command.addAll(List.of(arguments));
-        Box.Result ran = Launcher.run(home, LoopbackOnly.confine(command));
+        LaunchedServer.Result ran = Launcher.run(home, LoopbackOnly.confine(command));
         assertEquals(0, ran.code(), ran::toString);
         return ran;
     }
 
-    private static void assertHas(Box.Result result, String text) {
+    private static void assertHas(LaunchedServer.Result result, String text) {
         assertTrue(result.out().contains(text), () -> text + " is missing: " + result);
     }
 

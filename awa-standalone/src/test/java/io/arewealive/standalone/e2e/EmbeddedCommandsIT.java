@@ -64,7 +64,7 @@ class EmbeddedCommandsIT {
         Process service = startService(home, data());
         try {
             await("the service responds")
-                    .atMost(Box.LONGEST)
+                    .atMost(LaunchedServer.LONGEST)
                     .until(() -> awa("kv", "set", "colour", "green").code() == 0);
 
             assertEquals("green\n", awa("kv", "get", "colour").out());
@@ -92,11 +92,12 @@ class EmbeddedCommandsIT {
     }
 
     private void operatesJob() {
-        await().atMost(Box.LONGEST).until(() -> awa("schedule", "list").out().contains("waiting"));
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> awa("schedule", "list").out().contains("waiting"));
         assertEquals(0, awa("schedule", "pause", "report").code());
         assertTrue(awa("schedule", "list", "--json").out().contains("paused"));
         assertEquals(0, awa("schedule", "run", "report").code());
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> awa("schedule", "history", "report").out().contains("web-1  done"));
         assertEquals(0, awa("schedule", "resume", "report").code());
         assertTrue(awa("schedule", "forget", "report").err().contains("still has"));
@@ -107,10 +108,10 @@ class EmbeddedCommandsIT {
         return home.resolve("data");
     }
 
-    private Box.Result awa(String... words) {
+    private LaunchedServer.Result awa(String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--data", data().toString()));
         var run = QuickCommands.run(home, all.toArray(String[]::new));
-        return new Box.Result(run.code(), run.out(), run.err());
+        return new LaunchedServer.Result(run.code(), run.out(), run.err());
     }
 }

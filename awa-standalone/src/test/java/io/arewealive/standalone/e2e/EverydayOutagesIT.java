@@ -33,7 +33,7 @@ class EverydayOutagesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private final List<Box> servers = new ArrayList<>();
+    private final List<LaunchedServer> servers = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
     private Namespaces network;
     private WebhookServer chat;
@@ -61,7 +61,7 @@ class EverydayOutagesIT {
         smtp.start();
         Files.createFile(home.resolve("web-is-up"));
         for (int number = 1; number <= 3; number++) {
-            var server = new Box(home, "db-" + number);
+            var server = new LaunchedServer(home, "db-" + number);
             servers.add(server);
             try (Stream<Path> defaults = Files.list(server.directory())) {
                 for (Path file : defaults.toList()) {
@@ -104,7 +104,7 @@ class EverydayOutagesIT {
 
     @AfterEach
     void close() {
-        servers.forEach(Box::close);
+        servers.forEach(LaunchedServer::close);
         smtp.stop();
         traps.close();
         heartbeat.close();
@@ -143,7 +143,7 @@ class EverydayOutagesIT {
         expect("cleared no-quorum cluster");
         expectSilence(10);
 
-        servers.forEach(Box::kill9);
+        servers.forEach(LaunchedServer::kill9);
         expectSilence(10);
         List.of(1, 2, 3).forEach(this::start);
         expect("raised cluster-outage cluster");
@@ -160,7 +160,7 @@ class EverydayOutagesIT {
         expectSilence(12);
     }
 
-    private Box server(int number) {
+    private LaunchedServer server(int number) {
         return servers.get(number - 1);
     }
 
@@ -170,7 +170,8 @@ class EverydayOutagesIT {
 
     private void awaitStatus(String pattern) {
         await().atMost(TIMEOUT).untilAsserted(() -> {
-            Box.Result status = Launcher.run(server(1).directory(), Namespaces.command(1, Launcher.command("status")));
+            LaunchedServer.Result status =
+                    Launcher.run(server(1).directory(), Namespaces.command(1, Launcher.command("status")));
             assertTrue(status.out().matches("(?s).*" + pattern + ".*"), status::toString);
         });
     }

@@ -89,20 +89,21 @@ class ExclusiveWorkUpgradeIT {
     @ValueSource(booleans = {false, true})
     void packageNeitherRunsTwiceNorIsLost(boolean kill) throws Exception {
         var disk = new MarkerPackage(home, "disk");
-        try (var servers = new Boxes(Stream.of("db-1", "db-2", "db-3")
-                .map(name -> new Box(home, name))
+        try (var servers = new LaunchedCluster(Stream.of("db-1", "db-2", "db-3")
+                .map(name -> new LaunchedServer(home, name))
                 .toList())) {
-            for (Box box : servers.boxes()) {
-                MarkerPackage.configure(box, home, "");
-                earlier.start(box, servers.box(1));
+            for (LaunchedServer server : servers.servers()) {
+                MarkerPackage.configure(server, home, "");
+                earlier.start(server, servers.server(1));
             }
             servers.awaitAllOnline();
             assertEquals(
                     0,
-                    earlier.awa(servers.box(1), "package", "init", disk.write()).code());
-            disk.awaitState(servers.box(1), "running .*");
+                    earlier.awa(servers.server(1), "package", "init", disk.write())
+                            .code());
+            disk.awaitState(servers.server(1), "running .*");
 
-            for (Box next : servers.boxes()) {
+            for (LaunchedServer next : servers.servers()) {
                 move(next);
                 if (kill) {
                     next.kill9();
@@ -110,19 +111,19 @@ class ExclusiveWorkUpgradeIT {
                     assertEquals(0, next.stop());
                 }
                 disk.awaitState(
-                        servers.box(next.equals(servers.box(1)) ? 2 : 1), "running on (?!" + next.name() + ").*");
+                        servers.server(next.equals(servers.server(1)) ? 2 : 1), "running on (?!" + next.name() + ").*");
                 servers.restore();
                 move(next);
             }
 
             assertEquals(List.of(), disk.calls("twice|fence .*"));
             assertTrue(disk.has("on.db-3"));
-            servers.box(1).awaitHealthy();
+            servers.server(1).awaitHealthy();
         }
     }
 
-    private static void move(Box to) {
-        Box.Result moved = to.awa("package", "move", "disk", to.name(), "--once");
+    private static void move(LaunchedServer to) {
+        LaunchedServer.Result moved = to.awa("package", "move", "disk", to.name(), "--once");
         assertEquals(0, moved.code(), moved::toString);
     }
 
@@ -149,7 +150,7 @@ class ExclusiveWorkUpgradeIT {
             }
             // Without leases, runs can overlap while the cluster forms, before any node is upgraded.
             awaitRuns(processes.size());
-            List<String> formerOverlaps = commit.equals("bd1f8b54") ? lines("overlap ") : List.of();
+            List<String> previousOverlaps = commit.equals("bd1f8b54") ? lines("overlap ") : List.of();
             for (int i = 0; i < ports.size(); i++) {
                 awaitRuns(processes.size());
                 processes.get(i).getOutputStream().close();
@@ -160,7 +161,7 @@ class ExclusiveWorkUpgradeIT {
 
             List<String> runs = lines("run ");
             assertEquals(runs.stream().distinct().sorted().toList(), runs);
-            assertEquals(formerOverlaps, lines("overlap "));
+            assertEquals(previousOverlaps, lines("overlap "));
         } finally {
             for (Process process : processes) {
                 process.destroyForcibly().waitFor();
@@ -169,9 +170,9 @@ class ExclusiveWorkUpgradeIT {
     }
 
     private void awaitRuns(int starts) throws IOException {
-        await().atMost(Box.LONGEST).until(() -> lines("ready").size() == starts);
+        await().atMost(LaunchedServer.LONGEST).until(() -> lines("ready").size() == starts);
         int before = lines("run ").size();
-        await().atMost(Box.LONGEST).until(() -> lines("run ").size() >= before + 6);
+        await().atMost(LaunchedServer.LONGEST).until(() -> lines("run ").size() >= before + 6);
     }
 
     private List<String> lines(String prefix) throws IOException {

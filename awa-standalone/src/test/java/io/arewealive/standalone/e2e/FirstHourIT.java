@@ -25,11 +25,13 @@ class FirstHourIT {
     @Test
     @Tag("long")
     void serverUsesFilesThatInitCreated() throws Exception {
-        try (var first = new Box(home, "db-1").withoutDatabase();
-                var second = new Box(home, "db-2").withoutDatabase()) {
-            Box.Result made = first.awa("init", "--cluster", "orders", "--name", "db-1", "--host", "127.0.0.1");
+        try (var first = new LaunchedServer(home, "db-1").withoutDatabase();
+                var second = new LaunchedServer(home, "db-2").withoutDatabase()) {
+            LaunchedServer.Result made =
+                    first.awa("init", "--cluster", "orders", "--name", "db-1", "--host", "127.0.0.1");
             assertEquals(0, made.code(), made::toString);
-            Box.Result taken = second.awa("init", "--from", first.directory().toString(), "--name", "db-2");
+            LaunchedServer.Result taken =
+                    second.awa("init", "--from", first.directory().toString(), "--name", "db-2");
             assertEquals(0, taken.code(), taken::toString);
             Files.writeString(
                     second.directory().resolve("node.properties"), "awa.node.name=db-2\nawa.node.host=127.0.0.1\n");
@@ -40,7 +42,7 @@ class FirstHourIT {
             assertTrue(first.log().contains("node db-1 of cluster orders serves at"), first::log);
             assertTrue(second.log().contains("node db-2 of cluster orders serves at"), second::log);
             second.awaitHealthy();
-            Box.Result doctor = second.awa("doctor", "--peer", first.address());
+            LaunchedServer.Result doctor = second.awa("doctor", "--peer", first.address());
             assertEquals(0, doctor.code(), doctor::toString);
             assertTrue(
                     doctor.out().contains("cluster.p12 (mode rw-------): key-1, CN=AWA cluster orders"), doctor.out());
@@ -50,35 +52,36 @@ class FirstHourIT {
 
     @Test
     void recordsAuthorsOfWritesAndRejectsWritesOfMonitors() throws Exception {
-        try (var box = new Box(home, "db-1").withoutDatabase()) {
-            box.start("--first").awaitServing();
-            assertEquals(0, box.awa("node", "add", "db-9", "127.1.0.9", "7809").code());
-            assertEquals(0, box.awa("config", "set", "awa.profile", "fast").code());
+        try (var server = new LaunchedServer(home, "db-1").withoutDatabase()) {
+            server.start("--first").awaitServing();
+            assertEquals(
+                    0, server.awa("node", "add", "db-9", "127.1.0.9", "7809").code());
+            assertEquals(0, server.awa("config", "set", "awa.profile", "fast").code());
             String user = System.getProperty("user.name");
-            assertTrue(box.awa("changes").out().contains("by operator (" + user), box.awa("changes")::toString);
-            assertTrue(box.awa("events").out().contains("operator (" + user), box.awa("events")::toString);
+            assertTrue(server.awa("changes").out().contains("by operator (" + user), server.awa("changes")::toString);
+            assertTrue(server.awa("events").out().contains("operator (" + user), server.awa("events")::toString);
 
             var table = new ObjectName("io.arewealive:type=NodeTable,cluster=awa,node=db-1");
             String[] signature = {"java.lang.String"};
-            try (JMXConnector monitor = Beans.connect(box.data(), "monitor")) {
+            try (JMXConnector monitor = Beans.connect(server.data(), "monitor")) {
                 MBeanServerConnection beans = monitor.getMBeanServerConnection();
                 assertThrows(
                         SecurityException.class, () -> beans.invoke(table, "delete", new Object[] {"db-9"}, signature));
                 assertEquals(2, ((Object[]) beans.getAttribute(table, "Nodes")).length);
             }
-            try (JMXConnector operator = Beans.connect(box.data(), "operator")) {
+            try (JMXConnector operator = Beans.connect(server.data(), "operator")) {
                 operator.getMBeanServerConnection().invoke(table, "delete", new Object[] {"db-9"}, signature);
             }
-            assertTrue(box.awa("changes").out().contains("by operator, command"), box.awa("changes")::toString);
-            assertEquals("rw-------", mode(box, "operator"));
-            assertEquals("rw-r-----", mode(box, "monitor"));
-            assertFalse(Files.readString(box.data().resolve("run/control.properties"))
+            assertTrue(server.awa("changes").out().contains("by operator, command"), server.awa("changes")::toString);
+            assertEquals("rw-------", mode(server, "operator"));
+            assertEquals("rw-r-----", mode(server, "monitor"));
+            assertFalse(Files.readString(server.data().resolve("run/control.properties"))
                     .contains("password"));
         }
     }
 
-    private static String mode(Box box, String role) throws Exception {
+    private static String mode(LaunchedServer server, String role) throws Exception {
         return PosixFilePermissions.toString(
-                Files.getPosixFilePermissions(box.data().resolve("run/" + role + ".properties")));
+                Files.getPosixFilePermissions(server.data().resolve("run/" + role + ".properties")));
     }
 }

@@ -132,7 +132,7 @@ class FloatingAddressIT {
         network.removeAddress(last, Namespaces.address(last), 24); // as when the network of a host is reconfigured
         network.addAddress(last, Namespaces.address(last) + "/24");
         assertEquals(0, awa(last, "package", "stop", "web").code());
-        await().atMost(Box.LONGEST).until(() -> !network.hasAddress(last, ADDRESS));
+        await().atMost(LaunchedServer.LONGEST).until(() -> !network.hasAddress(last, ADDRESS));
         assertTrue(
                 network.hasAddress(last, Namespaces.address(last)),
                 "the host lost its own address together with that of the package");
@@ -170,13 +170,13 @@ class FloatingAddressIT {
                 0,
                 awa(1, "package", "address", "stays", "10.78.0.51", "--nodes", "n1,n3", "--ignore-link")
                         .code());
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> network.hasAddress(1, "10.78.0.52") && network.hasAddress(1, "10.78.0.51"));
 
         network.setSecondLink(2, false);
         network.setSecondLink(1, false);
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> network.hasAddress(3, "10.78.0.50") && network.hasAddress(3, "10.78.0.52"));
         assertTrue(awa(3, "status").out().contains("has no link on n1"));
         assertTrue(network.hasAddress(1, "10.78.0.51"));
@@ -196,11 +196,11 @@ class FloatingAddressIT {
                 0,
                 awa(1, "package", "address", "web", ADDRESS, "--nodes", "n1,n2,n3", "--ping-address", "10.78.0.254")
                         .code());
-        await().atMost(Box.LONGEST).until(() -> network.hasAddress(1, ADDRESS));
+        await().atMost(LaunchedServer.LONGEST).until(() -> network.hasAddress(1, ADDRESS));
 
         network.removeAddress(1, "10.78.0.1", 24);
 
-        await().atMost(Box.LONGEST).until(() -> network.hasAddress(3, ADDRESS));
+        await().atMost(LaunchedServer.LONGEST).until(() -> network.hasAddress(3, ADDRESS));
         assertTrue(awa(3, "status").out().contains("10.78.0.254 does not answer"));
     }
 
@@ -238,11 +238,11 @@ class FloatingAddressIT {
     void reportsAddressThatAnotherHostHas() throws Exception {
         startServers("default");
         programs.add(start(CLIENT, "taken", List.of("ip", "address", "add", ADDRESS + "/32", "dev", "eth0")));
-        await().atMost(Box.LONGEST).until(() -> network.hasAddress(CLIENT, ADDRESS));
+        await().atMost(LaunchedServer.LONGEST).until(() -> network.hasAddress(CLIENT, ADDRESS));
 
         assertEquals(0, awa(1, "package", "address", "web", ADDRESS + "/32").code());
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(ADDRESS + " is taken: "));
     }
 
@@ -256,9 +256,9 @@ class FloatingAddressIT {
                 awa(1, "package", "address", "web", IPV6 + "/64", "--netdev", "eth0")
                         .code());
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(" is taken: "));
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> shell(1, "cat /proc/sys/net/ipv6/conf/eth0/ndisc_notify")
                         .strip()
                         .equals("1"));
@@ -279,11 +279,11 @@ class FloatingAddressIT {
 
         assertEquals(0, awa(1, "package", "address", "web", "10.77.0.60/32").code());
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> shell(CLIENT, "ip neighbour show 10.77.0.60"),
                         text -> text.contains("lladdr") && !text.contains("02:00:00:00:00:01"));
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> awa(awaitHolderOf("10.77.0.60"), "status").out().contains("because arping"));
     }
 
@@ -305,20 +305,20 @@ class FloatingAddressIT {
                                     "--nodes",
                                     "n1")
                             .code());
-            await().atMost(Box.LONGEST).until(() -> network.hasAddress(1, "10.78.0." + last));
+            await().atMost(LaunchedServer.LONGEST).until(() -> network.hasAddress(1, "10.78.0." + last));
         }
 
         assertEquals(0, awa(1, "package", "stop", "web50").code());
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> shell(1, "ip route show 10.78.0.0/24").contains("src 10.78.0.51"));
 
         assertEquals(0, awa(1, "package", "stop", "web51").code());
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> shell(1, "ip route show 10.78.0.0/24").isBlank());
     }
 
     private String shell(int host, String line) {
-        Box.Result result = Launcher.run(home, on(host, List.of("bash", "-c", line)));
+        LaunchedServer.Result result = Launcher.run(home, on(host, List.of("bash", "-c", line)));
         assertEquals(0, result.code(), result::toString);
         return result.out();
     }
@@ -331,11 +331,11 @@ class FloatingAddressIT {
         assertEquals(0, awa(1, "package", "address", "web", ADDRESS + "/32").code());
         int holder = awaitOnlyHolder(0);
         long served = System.nanoTime(); // a host that responds in the first second had the address before the package
-        await().atMost(Box.LONGEST).until(() -> lastAnswerNanos() - served > 3_000_000_000L);
+        await().atMost(LaunchedServer.LONGEST).until(() -> lastAnswerNanos() - served > 3_000_000_000L);
 
         network.addAddress(CLIENT, ADDRESS + "/32");
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> awa(1, "package", "explain", "web").out(), text -> text.contains(ADDRESS + " is taken: "));
         assertTrue(network.hasAddress(holder, ADDRESS));
     }
@@ -365,10 +365,10 @@ class FloatingAddressIT {
             network.unplug(holder);
             int next = awaitHolder(holder);
             recordGap("keepalived, its host cut off", cut);
-            int former = holder;
-            network.plug(former);
-            await().atMost(Box.LONGEST)
-                    .until(() -> !network.hasAddress(former, ADDRESS) || !network.hasAddress(next, ADDRESS));
+            int previous = holder;
+            network.plug(previous);
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> !network.hasAddress(previous, ADDRESS) || !network.hasAddress(next, ADDRESS));
             holder = awaitHolder(0);
         }
     }
@@ -392,13 +392,13 @@ class FloatingAddressIT {
                                 "--vrrp_pid=" + directory.resolve("vrrp.pid"))));
     }
 
-    /** Waits until the service on a host other than {@code former} responds, asserts that no other host has the address, and returns that host. */
-    private int awaitOnlyHolder(int former) {
-        return awaitOnlyHolder(former, ADDRESS);
+    /** Waits until the service on a host other than {@code previous} responds, asserts that no other host has the address, and returns that host. */
+    private int awaitOnlyHolder(int previous) {
+        return awaitOnlyHolder(previous, ADDRESS);
     }
 
-    private int awaitOnlyHolder(int former, String address) {
-        int holder = awaitHolder(former);
+    private int awaitOnlyHolder(int previous, String address) {
+        int holder = awaitHolder(previous);
         assertEquals(
                 List.of(holder),
                 IntStream.range(1, CLIENT)
@@ -408,11 +408,11 @@ class FloatingAddressIT {
         return holder;
     }
 
-    private int awaitHolder(int former) {
+    private int awaitHolder(int previous) {
         String name = await("another host responds")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(50))
-                .until(this::lastAnswer, last -> !last.isEmpty() && !last.equals("n" + former));
+                .until(this::lastAnswer, last -> !last.isEmpty() && !last.equals("n" + previous));
         return Integer.parseInt(name.substring(1));
     }
 
@@ -478,7 +478,7 @@ class FloatingAddressIT {
     /** Waits until the server on this host reports all three as voters and online. */
     private void awaitOnline(int host) {
         await("all are online")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(500))
                 .until(
                         () -> awa(host, "status").out(),
@@ -489,7 +489,7 @@ class FloatingAddressIT {
                                         == 3);
     }
 
-    private Box.Result awa(int host, String... arguments) {
+    private LaunchedServer.Result awa(int host, String... arguments) {
         return Launcher.run(home.resolve("n" + host), on(host, Launcher.command(arguments)));
     }
 
@@ -537,7 +537,7 @@ class FloatingAddressIT {
     }
 
     private int awaitHolderOf(String address) {
-        return await().atMost(Box.LONGEST)
+        return await().atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> IntStream.range(1, CLIENT)
                                 .filter(host -> network.hasAddress(host, address))

@@ -43,7 +43,7 @@ class FullDiskIT {
     @TempDir
     private Path home;
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
     private int port = 1;
 
     @AfterEach
@@ -60,8 +60,8 @@ class FullDiskIT {
     @Test
     void leaderResignsOnFullDiskAndRecoversByItself() throws Exception {
         assumeTrue(Files.isExecutable(PRLIMIT), "prlimit is not installed");
-        cluster = Boxes.of(home, 3, Agent::prepare);
-        Box full = leader();
+        cluster = LaunchedCluster.of(home, 3, Agent::prepare);
+        LaunchedServer full = leader();
 
         assertRecovers(full, () -> limitFiles(full, 300_000), () -> limitFiles(full, 1L << 40));
     }
@@ -69,17 +69,17 @@ class FullDiskIT {
     @Test
     void refusesStartOnFullDiskAndSucceedsWithFreeSpace() throws Exception {
         assumeTrue(Files.isExecutable(PRLIMIT), "prlimit is not installed");
-        cluster = Boxes.withDatabases(home, 1);
-        Box box = cluster.box(1);
-        box.kill9();
+        cluster = LaunchedCluster.withDatabases(home, 1);
+        LaunchedServer node = cluster.server(1);
+        node.kill9();
 
-        box.startBy(List.of(PRLIMIT.toString(), "--fsize=100000"));
-        assertEquals(73, box.awaitEnd(Box.LONGEST), box::log);
-        assertTrue(box.log().contains(box.data().toString()) && box.log().contains("space"), box::log);
+        node.startBy(List.of(PRLIMIT.toString(), "--fsize=100000"));
+        assertEquals(73, node.awaitEnd(LaunchedServer.LONGEST), node::log);
+        assertTrue(node.log().contains(node.data().toString()) && node.log().contains("space"), node::log);
         assertEquals(
-                1, box.log().lines().filter(line -> line.startsWith("awa:")).count(), box::log);
+                1, node.log().lines().filter(line -> line.startsWith("awa:")).count(), node::log);
 
-        box.start().awaitServing();
+        node.start().awaitServing();
         cluster.awaitAllOnline();
     }
 
@@ -91,8 +91,8 @@ class FullDiskIT {
         Path small = Files.createDirectory(home.resolve("small"));
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=6m", "none", small.toString()) == 0, "may not mount");
         try {
-            cluster = Boxes.of(home, 3, Agent::prepare);
-            Box full = leader();
+            cluster = LaunchedCluster.of(home, 3, Agent::prepare);
+            LaunchedServer full = leader();
             full.stop();
             run("cp", "-a", full.data() + "/.", small.toString());
             run("mount", "--bind", small.toString(), full.data().toString());
@@ -112,9 +112,11 @@ class FullDiskIT {
         void run() throws Exception;
     }
 
-    private void assertRecovers(Box full, Action fillDisk, Action freeDisk) throws Exception {
-        Box other =
-                cluster.boxes().stream().filter(box -> box != full).findFirst().orElseThrow();
+    private void assertRecovers(LaunchedServer full, Action fillDisk, Action freeDisk) throws Exception {
+        LaunchedServer other = cluster.servers().stream()
+                .filter(node -> node != full)
+                .findFirst()
+                .orElseThrow();
         long pid = full.pid();
         fillDisk.run();
         writeUntil(other, () -> problem(full, full.name(), "is waiting for its disk"));
@@ -122,7 +124,7 @@ class FullDiskIT {
         JsonObject own = full.status();
         assertTrue(problemText(own).contains("free space on the disk of the data directory"), own::toString);
         assertTrue(!own.getBoolean("synced"), own::toString);
-        Box.Result shown = full.awa("status");
+        LaunchedServer.Result shown = full.awa("status");
         assertEquals(2, shown.code(), shown::toString);
         Map<String, String> agent = Agent.of(full).walk(".1");
         assertEquals("3", agent.get(".1.1.17.0"), "critical");
@@ -135,25 +137,27 @@ class FullDiskIT {
                         .filter(oid -> oid.startsWith(".1.2.1.5."))
                         .count());
         await("the other servers report the problem")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> problem(other, full.name(), "cannot write its log"));
         await("another server is the leader")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> !other.status().getString("leader", "").equals(full.name()));
-        await("the other servers continue without it").atMost(Box.LONGEST).until(() -> {
-            for (int i = 0; i < 20; i++) {
-                writeRow(other);
-            }
-            return other.status().getInt("version") > full.status().getInt("version");
-        });
+        await("the other servers continue without it")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> {
+                    for (int i = 0; i < 20; i++) {
+                        writeRow(other);
+                    }
+                    return other.status().getInt("version") > full.status().getInt("version");
+                });
 
         freeDisk.run();
         await("the problem is resolved")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> !problem(full, full.name(), "is waiting for its disk"));
         cluster.awaitAllOnline();
         await("equal node tables")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> Picture.of(full).equals(Picture.of(other)));
         Picture.of(full).assertConsistent(full.name());
         assertEquals(pid, full.pid());
@@ -161,22 +165,22 @@ class FullDiskIT {
         assertEquals(1, full.awa("status").code(), "the only problem is the row that no server uses");
     }
 
-    private Box leader() {
-        String name = cluster.box(1).status().getString("leader");
-        return cluster.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private LaunchedServer leader() {
+        String name = cluster.server(1).status().getString("leader");
+        return cluster.servers().stream()
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Writes rows of the node table, because its version shows which server is behind. */
-    private void writeUntil(Box box, Callable<Boolean> condition) {
-        writeRow(box);
-        try (Server server = box.connect()) {
+    private void writeUntil(LaunchedServer node, Callable<Boolean> condition) {
+        writeRow(node);
+        try (Server server = node.connect()) {
             server.keyValue().set("ballast", KvValue.of(new byte[BALLAST_BYTES]));
         }
-        await("the disk is full").atMost(Box.LONGEST).until(() -> {
-            try (Server server = box.connect()) {
+        await("the disk is full").atMost(LaunchedServer.LONGEST).until(() -> {
+            try (Server server = node.connect()) {
                 NodeId row = server.nodes().find(ROW).orElseThrow().id();
                 for (int i = 0; i < 20; i++) {
                     server.nodes()
@@ -191,8 +195,8 @@ class FullDiskIT {
         });
     }
 
-    private void writeRow(Box box) {
-        try (Server server = box.connect()) {
+    private void writeRow(LaunchedServer node) {
+        try (Server server = node.connect()) {
             Optional<Node> row = server.nodes().find(ROW);
             Outcome outcome = row.isEmpty()
                     ? server.nodes().add(server.nodes().newCommandId(), ROW, "127.1.0.9", port, ATTEMPT_TIMEOUT)
@@ -206,7 +210,7 @@ class FullDiskIT {
         }
     }
 
-    private static boolean problem(Box viewer, String subject, String text) {
+    private static boolean problem(LaunchedServer viewer, String subject, String text) {
         try (Server server = viewer.connect()) {
             return server.refreshStatus(Duration.ofMillis(200)).problems().stream()
                     .anyMatch(problem -> problem.subject().equals(subject)
@@ -218,8 +222,8 @@ class FullDiskIT {
         return status.getJsonArray("problems").toString();
     }
 
-    private static void limitFiles(Box box, long bytes) throws IOException, InterruptedException {
-        assertEquals(0, run(PRLIMIT.toString(), "--pid", Long.toString(box.pid()), "--fsize=" + bytes + ":"));
+    private static void limitFiles(LaunchedServer node, long bytes) throws IOException, InterruptedException {
+        assertEquals(0, run(PRLIMIT.toString(), "--pid", Long.toString(node.pid()), "--fsize=" + bytes + ":"));
     }
 
     private static void fill(Path ballast) throws IOException {

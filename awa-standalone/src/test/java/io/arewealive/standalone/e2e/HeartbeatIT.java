@@ -38,7 +38,7 @@ class HeartbeatIT {
     private final int web = Ports.free();
     private final int cache = Ports.free();
     private final int balancer = Ports.free();
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @BeforeAll
     void start() throws IOException {
@@ -103,16 +103,16 @@ class HeartbeatIT {
                 touch %1$s/job
                 """.formatted(home));
         assertTrue(home.resolve("job.sh").toFile().setExecutable(true));
-        cluster = Boxes.of(
+        cluster = LaunchedCluster.of(
                 home,
                 3,
-                box -> write(
-                        box.withoutDatabase(),
-                        settings + "awa.exec.mode=" + (box.name().equals("db-3") ? "shell" : "none")));
+                server -> write(
+                        server.withoutDatabase(),
+                        settings + "awa.exec.mode=" + (server.name().equals("db-3") ? "shell" : "none")));
     }
 
-    private static void write(Box box, String settings) {
-        unchecked(() -> Files.writeString(box.directory().resolve("awa.properties"), settings));
+    private static void write(LaunchedServer server, String settings) {
+        unchecked(() -> Files.writeString(server.directory().resolve("awa.properties"), settings));
     }
 
     @AfterAll
@@ -138,15 +138,15 @@ class HeartbeatIT {
     @Tag("H3")
     @Tag("H9")
     void startsMonitorsAndStopsServices() throws Exception {
-        Box one = cluster.box(1);
+        LaunchedServer one = cluster.server(1);
         one.awa("services", "status"); // before this first request, the services may be unknown
-        await().atMost(Box.LONGEST).until(() -> states().size() == 4);
+        await().atMost(LaunchedServer.LONGEST).until(() -> states().size() == 4);
 
         for (String name : List.of("web1", "nosql1", "lb3")) {
-            Box.Result started = cluster.box(2).awa("services", "start", name);
+            LaunchedServer.Result started = cluster.server(2).awa("services", "start", name);
             assertEquals(0, started.code(), started::toString);
         }
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> states().entrySet().stream()
                         .allMatch(each -> each.getValue().equals("running")
                                 || each.getKey().equals("job")));
@@ -164,10 +164,12 @@ class HeartbeatIT {
                 nosql::toString);
 
         signal("STOP", "nosql1.pid");
-        await().atMost(Box.LONGEST).until(() -> states().get("nosql1").equals("Memcache communication failure"));
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> states().get("nosql1").equals("Memcache communication failure"));
         signal("CONT", "nosql1.pid");
-        await().atMost(Box.LONGEST).until(() -> states().get("nosql1").equals("running"));
-        JsonObject hung = await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> states().get("nosql1").equals("running"));
+        JsonObject hung = await().atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> workerEvents("nosql1").stream()
                                 .filter(event -> event.getString("code").equals("ER0005"))
@@ -195,7 +197,7 @@ class HeartbeatIT {
                         .getJsonArray("services")
                         .size());
         assertEquals(0, one.awa("services", "stop", "all", "haproxy").code());
-        await().atMost(Box.LONGEST).until(() -> states().get("lb3").equals("stopped"));
+        await().atMost(LaunchedServer.LONGEST).until(() -> states().get("lb3").equals("stopped"));
         for (String name : List.of("web1", "nosql1")) {
             assertEquals(0, one.awa("services", "stop", name).code());
         }
@@ -209,7 +211,7 @@ class HeartbeatIT {
         String step =
                 "{do_level:'services',do_group:'job',do_action:'install',event_type:'instances',event_ip:'127.0.0.1',event_state:'running'}";
         JsonObject queued =
-                json(cluster.box(1).awa("command", "{actions:[" + String.join(",", step, step, step) + "]}"));
+                json(cluster.server(1).awa("command", "{actions:[" + String.join(",", step, step, step) + "]}"));
         long first = queued.getJsonArray("actions")
                 .getJsonObject(0)
                 .getJsonNumber("id")
@@ -217,24 +219,24 @@ class HeartbeatIT {
         for (long id = first; id < first + STEPS; id++) {
             long number = id;
             String idText = Long.toString(id);
-            await().atMost(Box.LONGEST).until(() -> startedSteps().contains(idText));
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST).until(() -> startedSteps().contains(idText));
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> isAction(number, "running")); // a restarted server may not know the state yet
             JsonObject running = action(id);
-            Box executor = cluster.boxes().stream()
-                    .filter(box -> box.name().equals(running.getString("node")))
+            LaunchedServer executor = cluster.servers().stream()
+                    .filter(server -> server.name().equals(running.getString("node")))
                     .findFirst()
                     .orElseThrow();
             executor.kill9();
-            await().atMost(Box.LONGEST).until(() -> isAction(number, "unknown"));
+            await().atMost(LaunchedServer.LONGEST).until(() -> isAction(number, "unknown"));
             assertEquals(List.of(), remainingProcesses(), "the action ended with its node");
 
-            Box.Result again = other(executor).awa("action", "retry", idText);
+            LaunchedServer.Result again = other(executor).awa("action", "retry", idText);
 
             assertEquals(0, again.code(), again::toString);
             cluster.restore();
         }
-        await().atMost(Box.LONGEST).until(() -> actions().isEmpty());
+        await().atMost(LaunchedServer.LONGEST).until(() -> actions().isEmpty());
         for (long id = first; id < first + STEPS; id++) {
             String idText = Long.toString(id);
             assertEquals(
@@ -271,14 +273,14 @@ class HeartbeatIT {
                 }
                 """);
 
-        Box.Result shown = cluster.box(1).awa("check", "-f", file.toString(), "--nodes", "db-1,db-2");
+        LaunchedServer.Result shown = cluster.server(1).awa("check", "-f", file.toString(), "--nodes", "db-1,db-2");
 
         assertEquals(2, shown.code(), shown::toString);
         assertEquals(
                 6, shown.out().lines().filter(line -> line.startsWith("db-")).count(), shown::toString);
         assertTrue(shown.out().contains("refused: awa.exec.mode is none"), shown::toString);
 
-        Box.Result here = cluster.box(3).awa("local-check", "-f", file.toString());
+        LaunchedServer.Result here = cluster.server(3).awa("local-check", "-f", file.toString());
 
         assertEquals(
                 List.of("db-3  check_nginx_running", "db-3  resolv_has_8888", "db-3  syslog_pidfile_exists"),
@@ -295,16 +297,16 @@ class HeartbeatIT {
     @Tag("G4")
     @Tag("long")
     void doesNotRepeatActionThatKilledItsNode() throws Exception {
-        Box victim = cluster.box(3);
+        LaunchedServer victim = cluster.server(3);
         Path file = Files.writeString(home.resolve("kill.json"), """
                 {"never": {"type": "file_exists", "path": "%1$s/never", "action": "echo ran >> %1$s/ran; kill -9 %2$d"}}
                 """.formatted(home, victim.pid()));
-        CompletableFuture<Box.Result> check = CompletableFuture.supplyAsync(
-                () -> cluster.box(1).awa("check", "-f", file.toString(), "--nodes", "db-3", "--wait", "60s"));
-        victim.awaitEnd(Box.LONGEST);
+        CompletableFuture<LaunchedServer.Result> check = CompletableFuture.supplyAsync(
+                () -> cluster.server(1).awa("check", "-f", file.toString(), "--nodes", "db-3", "--wait", "60s"));
+        victim.awaitEnd(LaunchedServer.LONGEST);
         cluster.restore();
 
-        Box.Result shown = check.join();
+        LaunchedServer.Result shown = check.join();
 
         assertEquals(1, shown.code(), shown::toString);
         assertTrue(shown.out().contains("does not repeat it"), shown::toString);
@@ -318,9 +320,9 @@ class HeartbeatIT {
                 .toList();
     }
 
-    private Box other(Box excluded) {
-        return cluster.boxes().stream()
-                .filter(box -> box != excluded)
+    private LaunchedServer other(LaunchedServer excluded) {
+        return cluster.servers().stream()
+                .filter(server -> server != excluded)
                 .findFirst()
                 .orElseThrow();
     }
@@ -344,15 +346,17 @@ class HeartbeatIT {
     }
 
     private List<JsonObject> actions() {
-        Box running =
-                cluster.boxes().stream().filter(Box::isRunning).findFirst().orElseThrow();
+        LaunchedServer running = cluster.servers().stream()
+                .filter(LaunchedServer::isRunning)
+                .findFirst()
+                .orElseThrow();
         return json(running.awa("action", "list", "--json"))
                 .getJsonArray("actions")
                 .getValuesAs(JsonObject.class);
     }
 
     private Map<String, String> states() {
-        Box.Result shown = cluster.box(3).awa("services", "status", "--json");
+        LaunchedServer.Result shown = cluster.server(3).awa("services", "status", "--json");
         return shown.out().isEmpty()
                 ? Map.of()
                 : json(shown).getJsonArray("services").getValuesAs(JsonObject.class).stream()
@@ -372,7 +376,7 @@ class HeartbeatIT {
                 : List.of();
     }
 
-    private static JsonObject json(Box.Result result) {
+    private static JsonObject json(LaunchedServer.Result result) {
         return read(result.out());
     }
 

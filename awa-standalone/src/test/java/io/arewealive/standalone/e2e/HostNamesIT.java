@@ -32,7 +32,7 @@ class HostNamesIT {
     @TempDir
     private Path home;
 
-    private final List<Box> boxes = new ArrayList<>();
+    private final List<LaunchedServer> servers = new ArrayList<>();
     private Namespaces network;
 
     @BeforeAll
@@ -45,7 +45,7 @@ class HostNamesIT {
     void prepare() throws IOException {
         network = new Namespaces(2);
         for (int number = 1; number <= 2; number++) {
-            boxes.add(new Box(home, "db-" + number).withoutDatabase());
+            servers.add(new LaunchedServer(home, "db-" + number).withoutDatabase());
             Files.delete(file(number, "cluster_info.json"));
             int other = 3 - number;
             Files.writeString(
@@ -57,7 +57,7 @@ class HostNamesIT {
 
     @AfterEach
     void close() {
-        boxes.forEach(Box::close);
+        servers.forEach(LaunchedServer::close);
         network.close();
     }
 
@@ -105,32 +105,32 @@ class HostNamesIT {
     private void awaitBothOnline() {
         for (int number = 1; number <= 2; number++) {
             int viewer = number;
-            await().atMost(Box.LONGEST).untilAsserted(() -> {
+            await().atMost(LaunchedServer.LONGEST).untilAsserted(() -> {
                 String status = run(viewer, "status").toString();
                 assertTrue(
                         status.contains("2 of 2 online"),
-                        () -> status + boxes.get(viewer - 1).log());
+                        () -> status + servers.get(viewer - 1).log());
             });
         }
     }
 
     private Path file(int number, String name) {
-        return boxes.get(number - 1).directory().resolve(name);
+        return servers.get(number - 1).directory().resolve(name);
     }
 
-    private Box start(int number, String[] variables, String... options) {
+    private LaunchedServer start(int number, String[] variables, String... options) {
         List<String> arguments = new ArrayList<>(List.of("server"));
         arguments.addAll(List.of(options));
-        return boxes.get(number - 1).startCommand(command(number, variables, arguments.toArray(String[]::new)));
+        return servers.get(number - 1).startCommand(command(number, variables, arguments.toArray(String[]::new)));
     }
 
     private String done(int number, String... arguments) {
-        Box.Result result = run(number, arguments);
+        LaunchedServer.Result result = run(number, arguments);
         assertEquals(0, result.code(), result::toString);
         return result.out();
     }
 
-    private Box.Result run(int number, String... arguments) {
+    private LaunchedServer.Result run(int number, String... arguments) {
         return Launcher.run(file(number, ""), command(number, new String[0], arguments));
     }
 

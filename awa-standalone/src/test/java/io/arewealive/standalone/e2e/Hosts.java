@@ -62,7 +62,7 @@ final class Hosts implements AutoCloseable {
             server.addAll(List.of("--join", Namespaces.address(1) + ":7800"));
         }
         server.addAll(List.of(options));
-        Box.Result made = awa(number, init.toArray(String[]::new));
+        LaunchedServer.Result made = awa(number, init.toArray(String[]::new));
         assertEquals(0, made.code(), made::toString);
         servers.add(begin(number, "server", Launcher.command(server.toArray(String[]::new))));
         awaiting(name(number) + " serves")
@@ -97,7 +97,7 @@ final class Hosts implements AutoCloseable {
         requireKeyClients();
         keyClients.forEach(Process::destroy);
         for (Process client : keyClients) {
-            assertTrue(client.waitFor(Box.LONGEST.toSeconds(), TimeUnit.SECONDS), "a client did not exit");
+            assertTrue(client.waitFor(LaunchedServer.LONGEST.toSeconds(), TimeUnit.SECONDS), "a client did not exit");
         }
     }
 
@@ -155,7 +155,7 @@ final class Hosts implements AutoCloseable {
     }
 
     /** Runs a command of the launcher on that host. */
-    Box.Result awa(int number, String... arguments) {
+    LaunchedServer.Result awa(int number, String... arguments) {
         return Launcher.run(directory(number), Namespaces.command(number, withoutBind(Launcher.command(arguments))));
     }
 
@@ -292,7 +292,7 @@ final class Hosts implements AutoCloseable {
     }
 
     private List<String> changes(int number) throws IOException {
-        Box.Result listed = Launcher.run(home, Namespaces.command(number, client(data(number))));
+        LaunchedServer.Result listed = Launcher.run(home, Namespaces.command(number, client(data(number))));
         assertEquals(0, listed.code(), listed::toString);
         return listed.out().lines().toList();
     }
@@ -318,7 +318,7 @@ final class Hosts implements AutoCloseable {
     }
 
     private static ConditionFactory awaiting(String what) {
-        return Awaitility.await(what).atMost(Box.LONGEST);
+        return Awaitility.await(what).atMost(LaunchedServer.LONGEST);
     }
 
     private Path directory(int number) {

@@ -47,14 +47,14 @@ class HttpClientsIT {
     private final List<Integer> ports = Ports.free(3);
     private final List<Process> programs = new ArrayList<>();
     private Path home;
-    private Boxes servers;
+    private LaunchedCluster servers;
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         home = directory;
         Path password = Files.writeString(home.resolve("awa.password"), PASSWORD + "\n");
         Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
-        servers = Boxes.withKeys(home, 3, number -> """
+        servers = LaunchedCluster.withKeys(home, 3, number -> """
                 awa.http.port=%d
                 awa.http.bind=0.0.0.0
                 awa.http.public-probes=true
@@ -62,7 +62,7 @@ class HttpClientsIT {
                 awa.jmx.users.prometheus.password=${file:%s}
                 awa.store=none
                 """.formatted(ports.get(number - 1), password));
-        Path keys = servers.box(1).directory();
+        Path keys = servers.server(1).directory();
         run(
                 "keytool",
                 "-exportcert",
@@ -102,22 +102,22 @@ class HttpClientsIT {
     @Test
     @Order(2)
     void refusesStartWithUnprotectedOrUsedPort() throws IOException {
-        try (var box = new Box(home, "alone").withoutDatabase();
+        try (var server = new LaunchedServer(home, "alone").withoutDatabase();
                 var taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
-            Path settings = Files.createDirectories(box.directory()).resolve("awa.properties");
+            Path settings = Files.createDirectories(server.directory()).resolve("awa.properties");
             String port = "awa.http.port=" + taken.getLocalPort() + "\n";
 
             Files.writeString(settings, port + "awa.http.bind=0.0.0.0\n");
-            Box.Result open = box.awa("server", "--first");
+            LaunchedServer.Result open = server.awa("server", "--first");
             assertEquals(78, open.code(), open::toString);
             assertTrue(open.err().contains("needs TLS") && open.err().contains("needs a user"), open::toString);
 
             Files.writeString(settings, port + port.replace("http", "node"));
-            Box.Result same = box.awa("config", "check");
+            LaunchedServer.Result same = server.awa("config", "check");
             assertTrue(same.code() != 0 && same.toString().contains("is the same as awa.node.port"), same::toString);
 
             Files.writeString(settings, port);
-            Box.Result used = box.awa("server", "--first");
+            LaunchedServer.Result used = server.awa("server", "--first");
             assertEquals(76, used.code(), used::toString);
             assertTrue(
                     used.err().contains("awa.http.port: 127.0.0.1:" + taken.getLocalPort() + " is in use"),
@@ -175,7 +175,7 @@ class HttpClientsIT {
         start("haproxy", "-db", "-f", "haproxy.cfg");
 
         String first = awaitMasterBehind(port);
-        servers.boxes().stream().filter(box -> box.name().equals(first)).forEach(Box::kill9);
+        servers.servers().stream().filter(server -> server.name().equals(first)).forEach(LaunchedServer::kill9);
 
         assertFalse(first.equals(awaitMasterBehind(port)));
     }
@@ -247,7 +247,7 @@ class HttpClientsIT {
 
     private static ConditionFactory await() {
         return Awaitility.await()
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(250))
                 .ignoreExceptionsMatching(e -> e instanceof IOException || e instanceof ClassCastException);

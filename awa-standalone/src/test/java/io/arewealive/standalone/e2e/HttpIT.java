@@ -47,9 +47,9 @@ class HttpIT {
             """;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final Map<Box, Integer> ports = new HashMap<>();
+    private final Map<LaunchedServer, Integer> ports = new HashMap<>();
     private Path home;
-    private Boxes servers;
+    private LaunchedCluster servers;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
@@ -58,16 +58,17 @@ class HttpIT {
                 Files.createDirectory(home.resolve("packages")).resolve("web"),
                 SCRIPT.replace("HOME", home.toString()));
         assertTrue(script.toFile().setExecutable(true));
-        servers = Boxes.of(home, 3, this::configure);
-        assertEquals(0, servers.box(1).awa("package", "init", script.toString()).code());
+        servers = LaunchedCluster.of(home, 3, this::configure);
+        assertEquals(
+                0, servers.server(1).awa("package", "init", script.toString()).code());
     }
 
-    private void configure(Box box) {
-        ports.put(box.withoutDatabase(), Ports.free());
+    private void configure(LaunchedServer server) {
+        ports.put(server.withoutDatabase(), Ports.free());
         try {
             Files.writeString(
-                    Files.createDirectories(box.directory()).resolve("awa.properties"),
-                    "awa.http.port=" + ports.get(box) + "\nawa.packages=" + home.resolve("packages") + "\n");
+                    Files.createDirectories(server.directory()).resolve("awa.properties"),
+                    "awa.http.port=" + ports.get(server) + "\nawa.packages=" + home.resolve("packages") + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -84,13 +85,13 @@ class HttpIT {
     @Test
     @Order(1)
     void servesTheDocumentOfTheStatusCommand() {
-        Box box = servers.box(1);
+        LaunchedServer server = servers.server(1);
         awaitOnly("/package/web");
 
         await().untilAsserted(() -> {
-            JsonObject printed = box.status();
+            JsonObject printed = server.status();
             JsonObject served = Json.createReader(
-                            new StringReader(get(box, "/status.json").body()))
+                            new StringReader(get(server, "/status.json").body()))
                     .readObject();
             assertEquals(withoutMeasurements(printed), withoutMeasurements(served));
         });
@@ -99,28 +100,29 @@ class HttpIT {
     @Test
     @Order(2)
     void isNotReadyInMaintenance() throws Exception {
-        Box running = awaitOnly("/package/web");
-        Box box = servers.box(running == servers.box(1) ? 2 : 1);
+        LaunchedServer running = awaitOnly("/package/web");
+        LaunchedServer server = servers.server(running == servers.server(1) ? 2 : 1);
 
-        assertEquals(0, box.awa("maintenance", "on", box.name(), "--for", "1h").code());
-        awaitResponse(box, "/ready", "503 in maintenance");
+        assertEquals(
+                0, server.awa("maintenance", "on", server.name(), "--for", "1h").code());
+        awaitResponse(server, "/ready", "503 in maintenance");
         assertEquals("200 ready", response(running, "/ready"));
 
-        assertEquals(0, box.awa("maintenance", "off", box.name()).code());
-        awaitResponse(box, "/ready", "200 ready");
+        assertEquals(0, server.awa("maintenance", "off", server.name()).code());
+        awaitResponse(server, "/ready", "200 ready");
     }
 
     @Test
     @Order(3)
     void isAliveButNotReadyDuringCleanStop() throws Exception {
-        Box box = awaitOnly("/package/web");
+        LaunchedServer server = awaitOnly("/package/web");
 
-        box.signal("TERM");
-        awaitResponse(box, "/ready", "503 stopping");
-        assertEquals("200 alive", response(box, "/health"));
+        server.signal("TERM");
+        awaitResponse(server, "/ready", "503 stopping");
+        assertEquals("200 alive", response(server, "/health"));
 
         Files.writeString(home.resolve("release"), "");
-        assertEquals(0, box.awaitEnd(Box.LONGEST));
+        assertEquals(0, server.awaitEnd(LaunchedServer.LONGEST));
         awaitOnly("/package/web");
         servers.restore();
     }
@@ -128,14 +130,15 @@ class HttpIT {
     @Test
     @Order(4)
     void deniesBeingMasterWithItsFirstResponseAfterPause() throws Exception {
-        Box paused = awaitOnly("/master");
-        List<Box> others = servers.boxes().stream().filter(box -> box != paused).toList();
+        LaunchedServer paused = awaitOnly("/master");
+        List<LaunchedServer> others =
+                servers.servers().stream().filter(server -> server != paused).toList();
 
         paused.signal("STOP");
         var first = client.sendAsync(request(paused, "/master"), HttpResponse.BodyHandlers.discarding());
         try {
-            await().until(() ->
-                    others.stream().anyMatch(box -> response(box, "/master").startsWith("200")));
+            await().until(() -> others.stream()
+                    .anyMatch(server -> response(server, "/master").startsWith("200")));
         } finally {
             paused.signal("CONT");
         }
@@ -147,17 +150,17 @@ class HttpIT {
     @Test
     @Order(5)
     void showsKilledNodesInBrowser() {
-        try (var browser = new Browser().open(ports.get(servers.box(1)))) {
+        try (var browser = new Browser().open(ports.get(servers.server(1)))) {
             browser.awaitText("#summary", text -> text.contains("3 of 3 online"));
 
             long killed = System.nanoTime();
-            servers.box(3).kill9();
+            servers.server(3).kill9();
             browser.awaitText("#nodes", text -> text.contains("db-3\noffline"));
             System.out.println("kill shown after " + (System.nanoTime() - killed) / 1_000_000 + " ms");
             browser.awaitText("h1", "db-3 is offline"::equals);
             browser.awaitText("#events", text -> text.contains("db-3"));
 
-            servers.box(2).kill9();
+            servers.server(2).kill9();
             browser.awaitText("#summary", text -> text.matches("(?s)No quorum.*Since \\d\\d:.*"));
             assertEquals(List.of(), browser.errors());
         }
@@ -166,21 +169,21 @@ class HttpIT {
     @Test
     @Order(6)
     void staysReadyWithoutQuorumUntilRestarted() throws Exception {
-        Box box = servers.box(1);
-        servers.boxes().stream()
-                .filter(other -> other != box && other.isRunning())
-                .forEach(Box::kill9);
+        LaunchedServer server = servers.server(1);
+        servers.servers().stream()
+                .filter(other -> other != server && other.isRunning())
+                .forEach(LaunchedServer::kill9);
 
-        awaitResponse(box, "/ready?majority", "503 no quorum");
-        assertEquals("200 ready", response(box, "/ready"));
-        assertTrue(get(box, "/metrics").body().contains("awa_quorum{cluster=\"awa\",viewer=\"db-1\"} 0\n"));
-        await().until(() -> get(box, "/metrics").body().contains("code=\"no-quorum\",severity=\"critical\"} 1\n"));
-        awaitResponse(box, "/master", "503 not held by this node");
+        awaitResponse(server, "/ready?majority", "503 no quorum");
+        assertEquals("200 ready", response(server, "/ready"));
+        assertTrue(get(server, "/metrics").body().contains("awa_quorum{cluster=\"awa\",viewer=\"db-1\"} 0\n"));
+        await().until(() -> get(server, "/metrics").body().contains("code=\"no-quorum\",severity=\"critical\"} 1\n"));
+        awaitResponse(server, "/master", "503 not held by this node");
 
-        box.kill9();
-        box.start();
-        awaitResponse(box, "/health", "200 alive");
-        assertEquals("503 has not joined the cluster", response(box, "/ready"));
+        server.kill9();
+        server.start();
+        awaitResponse(server, "/health", "200 alive");
+        assertEquals("503 has not joined the cluster", response(server, "/ready"));
     }
 
     private static String withoutMeasurements(JsonObject status) {
@@ -189,40 +192,40 @@ class HttpIT {
     }
 
     /** Returns the server that responds with 200, once there is one. */
-    private Box awaitOnly(String path) {
+    private LaunchedServer awaitOnly(String path) {
         return await().until(
-                        () -> servers.boxes().stream()
-                                .filter(Box::isRunning)
-                                .filter(box -> response(box, path).startsWith("200"))
+                        () -> servers.servers().stream()
+                                .filter(LaunchedServer::isRunning)
+                                .filter(server -> response(server, path).startsWith("200"))
                                 .toList(),
                         found -> found.size() == 1)
                 .get(0);
     }
 
-    private void awaitResponse(Box box, String path, String expected) {
-        await().until(() -> response(box, path), expected::equals);
+    private void awaitResponse(LaunchedServer server, String path, String expected) {
+        await().until(() -> response(server, path), expected::equals);
     }
 
-    private String response(Box box, String path) {
+    private String response(LaunchedServer server, String path) {
         try {
-            HttpResponse<String> response = get(box, path);
+            HttpResponse<String> response = get(server, path);
             return response.statusCode() + " " + response.body().strip();
         } catch (IOException | InterruptedException e) {
             return e.toString();
         }
     }
 
-    private HttpResponse<String> get(Box box, String path) throws IOException, InterruptedException {
-        return client.send(request(box, path), HttpResponse.BodyHandlers.ofString(UTF_8));
+    private HttpResponse<String> get(LaunchedServer server, String path) throws IOException, InterruptedException {
+        return client.send(request(server, path), HttpResponse.BodyHandlers.ofString(UTF_8));
     }
 
-    private HttpRequest request(Box box, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(box) + path))
-                .timeout(Box.LONGEST)
+    private HttpRequest request(LaunchedServer server, String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(server) + path))
+                .timeout(LaunchedServer.LONGEST)
                 .build();
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().atMost(Box.LONGEST);
+        return Awaitility.await().atMost(LaunchedServer.LONGEST);
     }
 }

@@ -25,17 +25,17 @@ class IdentityIT {
     @TempDir
     private Path home;
 
-    private final List<Box> boxes = new ArrayList<>();
-    private Box first;
+    private final List<LaunchedServer> servers = new ArrayList<>();
+    private LaunchedServer first;
 
     @BeforeEach
     void startFirstNode() {
-        first = box("db-1").start("--first").awaitServing();
+        first = server("db-1").start("--first").awaitServing();
     }
 
     @AfterEach
     void close() {
-        boxes.forEach(Box::close);
+        servers.forEach(LaunchedServer::close);
     }
 
     @Test
@@ -52,9 +52,9 @@ class IdentityIT {
     @Test
     @Tag("long")
     void rejectsNameInUseAndReplacesOfflineNodeOnRequest() {
-        Box old = box("db-2").start("--join", first.address()).awaitServing();
+        LaunchedServer old = server("db-2").start("--join", first.address()).awaitServing();
         awaitRow("db-2", old.address());
-        Box other = box("db-3");
+        LaunchedServer other = server("db-3");
 
         other.start("--join", first.address(), "--name", "db-2");
         assertEquals(77, other.awaitEnd(TIMEOUT), other::log);
@@ -77,7 +77,7 @@ class IdentityIT {
     @Test
     @Tag("A14")
     void serverAdoptsRowThatWasAddedInAdvance() throws Exception {
-        Box web = box("web-1");
+        LaunchedServer web = server("web-1");
         assertEquals(0, first.awa("node", "add", "web-1", "127.0.0.1", "7999").code());
         String id = first.awa("node", "show", "web-1", "--json").out();
 
@@ -94,33 +94,34 @@ class IdentityIT {
     @Test
     @Tag("long")
     void expelsOnlineNodeOnlyByForceUntilItIsAddedAgain() {
-        Box box = box("db-2").start("--join", first.address()).awaitServing();
-        awaitRow("db-2", box.address());
+        LaunchedServer server = server("db-2").start("--join", first.address()).awaitServing();
+        awaitRow("db-2", server.address());
 
         assertEquals(1, first.awa("node", "delete", "db-2").code());
         assertEquals(0, first.awa("node", "delete", "db-2", "--force").code());
-        assertEquals(77, box.awaitEnd(TIMEOUT), box::log);
-        assertTrue(box.log().contains("expelled") && box.log().contains("awa node add db-2"), box.log());
+        assertEquals(77, server.awaitEnd(TIMEOUT), server::log);
+        assertTrue(server.log().contains("expelled") && server.log().contains("awa node add db-2"), server.log());
 
-        box.start();
-        assertEquals(77, box.awaitEnd(TIMEOUT), box::log);
+        server.start();
+        assertEquals(77, server.awaitEnd(TIMEOUT), server::log);
 
-        String port = box.address().substring(box.address().indexOf(':') + 1);
-        Box.Result added = first.awa("node", "add", "db-2", "127.0.0.1", port);
+        String port = server.address().substring(server.address().indexOf(':') + 1);
+        LaunchedServer.Result added = first.awa("node", "add", "db-2", "127.0.0.1", port);
         assertEquals(0, added.code(), added::toString);
-        box.start().awaitServing();
-        awaitRow("db-2", box.address());
+        server.start().awaitServing();
+        awaitRow("db-2", server.address());
         await().atMost(TIMEOUT).until(() -> first.awa("status").code() <= 1);
-        assertTrue(box.isRunning(), box::log);
+        assertTrue(server.isRunning(), server::log);
     }
 
     @Test
     @Tag("C13")
     @Tag("long")
     void rejectsCopyOfDataDirectoryAndKeepsOriginal() throws Exception {
-        Box original = box("db-2").start("--join", first.address()).awaitServing();
+        LaunchedServer original =
+                server("db-2").start("--join", first.address()).awaitServing();
         awaitRow("db-2", original.address());
-        Box copy = box("db-3");
+        LaunchedServer copy = server("db-3");
         copy(original.data(), copy.data());
 
         copy.start("--join", first.address(), "--name", "db-2");
@@ -132,10 +133,10 @@ class IdentityIT {
         awaitRow("db-2", original.address());
     }
 
-    private Box box(String name) {
-        var box = new Box(home, name).withoutDatabase();
-        boxes.add(box);
-        return box;
+    private LaunchedServer server(String name) {
+        var server = new LaunchedServer(home, name).withoutDatabase();
+        servers.add(server);
+        return server;
     }
 
     private void awaitRow(String name, String address) {
@@ -149,8 +150,8 @@ class IdentityIT {
                 });
     }
 
-    private static String identity(Box box) throws IOException {
-        return Files.readAllLines(box.data().resolve("identity")).stream()
+    private static String identity(LaunchedServer server) throws IOException {
+        return Files.readAllLines(server.data().resolve("identity")).stream()
                 .filter(line -> line.startsWith("node") || line.startsWith("cluster.id"))
                 .toList()
                 .toString();

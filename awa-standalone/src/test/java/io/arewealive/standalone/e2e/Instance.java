@@ -89,12 +89,12 @@ final class Instance {
         }
         Path keys = directory.resolve("keys");
         if (Files.exists(keys)) {
-            awa.awaitJoined(Box.LONGEST);
+            awa.awaitJoined(LaunchedServer.LONGEST);
             for (String line : Files.readAllLines(keys)) {
                 String[] words = line.split(" ", 2);
                 var write = new KvWrite.Set(words[0], KvValue.of(words[1]), 0);
                 if (!awa.keyValue()
-                        .write(awa.keyValue().newCommandId(), write, Box.LONGEST)
+                        .write(awa.keyValue().newCommandId(), write, LaunchedServer.LONGEST)
                         .isDone()) {
                     throw new IllegalStateException("not written: " + line);
                 }

@@ -44,11 +44,11 @@ class JmxListenersIT {
     @Test
     @Tag("long")
     void deliversAllEventsWhenLeaderIsKilled() throws Exception {
-        try (Boxes cluster = Boxes.of(home, 3)) {
-            Box leader = leader(cluster);
-            List<Box> others =
-                    cluster.boxes().stream().filter(box -> box != leader).toList();
-            Box survivor = others.get(0);
+        try (LaunchedCluster cluster = LaunchedCluster.of(home, 3)) {
+            LaunchedServer leader = leader(cluster);
+            List<LaunchedServer> others =
+                    cluster.servers().stream().filter(node -> node != leader).toList();
+            LaunchedServer survivor = others.get(0);
             List<Supplier<RemoteServer>> servers = List.of(() -> access(leader), () -> access(survivor));
 
             try (var listener = Beans.connect(survivor.data(), "monitor");
@@ -67,7 +67,7 @@ class JmxListenersIT {
                 }
 
                 await("both listeners received the event of the last write")
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> notifications.stream()
                                         .anyMatch(each -> each.getMessage().contains("x-9"))
                                 && events.stream()
@@ -91,18 +91,18 @@ class JmxListenersIT {
         }
     }
 
-    private static Box leader(Boxes cluster) {
-        String name = cluster.box(1).status().getString("leader");
-        return cluster.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private static LaunchedServer leader(LaunchedCluster cluster) {
+        String name = cluster.server(1).status().getString("leader");
+        return cluster.servers().stream()
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Repeats the write until it is done. A write with an unknown outcome may have been applied, so the node table is checked, too. */
-    private static void add(Box box, String name) {
-        await("a leader applies the write").atMost(Box.LONGEST).until(() -> {
-            try (Server server = box.connect()) {
+    private static void add(LaunchedServer node, String name) {
+        await("a leader applies the write").atMost(LaunchedServer.LONGEST).until(() -> {
+            try (Server server = node.connect()) {
                 Outcome outcome = server.nodes().add(name, "127.1.0.1", 7800);
                 return outcome instanceof Outcome.Done
                         || server.nodes().find(name).isPresent();
@@ -118,10 +118,10 @@ class JmxListenersIT {
         return LongStream.range(first, first + numbers.size()).boxed().toList();
     }
 
-    private static RemoteServer access(Box box) {
+    private static RemoteServer access(LaunchedServer node) {
         var access = new Properties();
         try {
-            access.load(new StringReader(Files.readString(box.data().resolve("run/operator.properties"))));
+            access.load(new StringReader(Files.readString(node.data().resolve("run/operator.properties"))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -26,12 +26,12 @@ class JmxPortIT {
     @TempDir
     private Path home;
 
-    private Box box;
+    private LaunchedServer server;
     private int port;
 
     @BeforeEach
     void prepare() throws IOException {
-        box = new Box(home, "db-1").withoutDatabase();
+        server = new LaunchedServer(home, "db-1").withoutDatabase();
         port = Ports.free();
         secret("alice.password", "alice-knows-this");
         secret("bob.password", "bob-knows-this-too");
@@ -44,7 +44,7 @@ class JmxPortIT {
 
     @AfterEach
     void close() {
-        box.close();
+        server.close();
     }
 
     @Test
@@ -53,46 +53,47 @@ class JmxPortIT {
         secret("mallory.password", "mallory-has-guessed");
         Path monitor = client("bob", "bob.password");
         Path wrong = client("alice", "mallory.password");
-        box.start("--first").awaitServing();
+        server.start("--first").awaitServing();
 
-        Box.Result edit = box.awa("node", "add", "db-2", "127.1.0.2", "7800", "--at", at());
-        Box.Result changes = box.awa("changes", "--at", at());
+        LaunchedServer.Result edit = server.awa("node", "add", "db-2", "127.1.0.2", "7800", "--at", at());
+        LaunchedServer.Result changes = server.awa("changes", "--at", at());
         assertEquals(0, edit.code(), edit::toString);
         assertTrue(changes.out().contains("alice ("), changes::toString);
 
-        Box.Result listed = box.awa("node", "list", "--at", at(), "--config", monitor.toString());
-        Box.Result rejectedWrite = box.awa("node", "delete", "db-2", "--at", at(), "--config", monitor.toString());
+        LaunchedServer.Result listed = server.awa("node", "list", "--at", at(), "--config", monitor.toString());
+        LaunchedServer.Result rejectedWrite =
+                server.awa("node", "delete", "db-2", "--at", at(), "--config", monitor.toString());
         assertEquals(0, listed.code(), listed::toString);
         assertTrue(listed.out().contains("db-2"), listed::toString);
         assertEquals(77, rejectedWrite.code(), rejectedWrite::toString);
 
         Path checks =
                 Files.writeString(home.resolve("checks.json"), "{\"x\":{\"type\":\"file_exists\",\"path\":\"/x\"}}");
-        Box.Result rejectedCheck =
-                box.awa("check", "-f", checks.toString(), "--at", at(), "--config", monitor.toString());
+        LaunchedServer.Result rejectedCheck =
+                server.awa("check", "-f", checks.toString(), "--at", at(), "--config", monitor.toString());
         assertEquals(3, rejectedCheck.code(), "nothing was checked: " + rejectedCheck);
         assertTrue(rejectedCheck.err().contains("bob may not call begin"), rejectedCheck::toString);
 
-        Box.Result refused = box.awa("node", "list", "--at", at(), "--config", wrong.toString());
+        LaunchedServer.Result refused = server.awa("node", "list", "--at", at(), "--config", wrong.toString());
         assertEquals(77, refused.code(), refused::toString);
         assertEquals(1, refused.err().lines().count(), refused::toString);
 
-        Box.Result shown = box.awa("config", "show");
+        LaunchedServer.Result shown = server.awa("config", "show");
         assertTrue(shown.out().contains("awa.jmx.users.alice.password=***"), shown::toString);
-        assertFalse((shown.out() + box.log()).contains("knows-this"), shown::toString);
+        assertFalse((shown.out() + server.log()).contains("knows-this"), shown::toString);
     }
 
     @Test
     void refusesStartWithUnprotectedOrUsedPort() throws Exception {
         settings("awa.jmx.port=" + port, "awa.jmx.bind=0.0.0.0", "awa.jmx.users.bob.password=${file:bob.password}");
-        Box.Result clear = box.awa("server", "--first");
+        LaunchedServer.Result clear = server.awa("server", "--first");
         assertEquals(78, clear.code(), clear::toString);
         assertTrue(
                 clear.err().contains("awa.jmx.bind") && clear.err().contains("awa.security.keystore"), clear::toString);
 
         settings("awa.jmx.port=" + port, "awa.jmx.users.bob.password=${file:bob.password}");
         try (var taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            Box.Result second = box.awa("server", "--first");
+            LaunchedServer.Result second = server.awa("server", "--first");
             assertEquals(76, second.code(), second::toString);
             assertEquals(
                     1,
@@ -106,8 +107,10 @@ class JmxPortIT {
 
     @Test
     void usesTlsWithKeysAndServesClientsWithOnlyTheJdk() throws Exception {
-        assertEquals(0, box.awa("init", "--name", "db-1", "--host", "127.0.0.1").code());
-        Files.writeString(box.directory().resolve("node.properties"), "awa.node.name=db-1\nawa.node.host=127.0.0.1\n");
+        assertEquals(
+                0, server.awa("init", "--name", "db-1", "--host", "127.0.0.1").code());
+        Files.writeString(
+                server.directory().resolve("node.properties"), "awa.node.name=db-1\nawa.node.host=127.0.0.1\n");
         keytool(
                 "-exportcert",
                 "-rfc",
@@ -130,31 +133,31 @@ class JmxPortIT {
                 "trust.p12",
                 "-storepass",
                 "changeit");
-        Path clientSettings = Files.writeString(box.directory().resolve("desk.properties"), """
+        Path clientSettings = Files.writeString(server.directory().resolve("desk.properties"), """
                 awa.jmx.client.trust=cluster.pem
                 awa.jmx.client.user=alice
                 awa.jmx.client.password=${file:alice.password}
                 """);
-        box.start("--first").awaitServing();
+        server.start("--first").awaitServing();
 
         // The server creates its certificate during the first connection.
-        Box.Result byKeys = box.awa("node", "list", "--at", at(), "--timeout", "60");
+        LaunchedServer.Result byKeys = server.awa("node", "list", "--at", at(), "--timeout", "60");
         assertEquals(0, byKeys.code(), byKeys::toString);
-        Box.Result byPem = box.awa("node", "list", "--at", at(), "--config", clientSettings.toString());
+        LaunchedServer.Result byPem = server.awa("node", "list", "--at", at(), "--config", clientSettings.toString());
         assertEquals(0, byPem.code(), byPem::toString);
 
-        Box.Result operator = client("trust.p12", "alice", "alice-knows-this");
+        LaunchedServer.Result operator = client("trust.p12", "alice", "alice-knows-this");
         assertEquals(0, operator.code(), operator::toString);
         assertTrue(operator.out().contains("read Cluster NodesOnline = 1"), operator::toString);
         assertTrue(operator.out().contains("received awa.table.change"), operator::toString);
 
         for (Path jdk : Jdks.all()) {
-            Box.Result other = client(jdk, "trust.p12", "bob", "bob-knows-this-too");
+            LaunchedServer.Result other = client(jdk, "trust.p12", "bob", "bob-knows-this-too");
             assertTrue(other.out().contains("read Cluster NodesOnline = 1"), () -> jdk + ": " + other);
             assertTrue(other.out().contains("refused add"), () -> jdk + ": " + other);
         }
 
-        Box.Result withoutTrust = client("", "alice", "alice-knows-this");
+        LaunchedServer.Result withoutTrust = client("", "alice", "alice-knows-this");
         assertEquals(3, withoutTrust.code(), withoutTrust::toString);
         assertTrue(withoutTrust.out().contains("SSLHandshakeException"), withoutTrust::toString);
     }
@@ -164,29 +167,29 @@ class JmxPortIT {
     }
 
     private void settings(String... lines) throws IOException {
-        Files.writeString(box.directory().resolve("awa.properties"), String.join("\n", lines) + "\n");
+        Files.writeString(server.directory().resolve("awa.properties"), String.join("\n", lines) + "\n");
     }
 
     private void secret(String name, String text) throws IOException {
-        Path file = box.directory().resolve(name);
+        Path file = server.directory().resolve(name);
         Files.writeString(file, text + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
 
     private Path client(String user, String password) throws IOException {
         return Files.writeString(
-                box.directory().resolve(user + "-" + password + ".properties"),
+                server.directory().resolve(user + "-" + password + ".properties"),
                 "awa.jmx.client.user=" + user + "\nawa.jmx.client.password=${file:" + password + "}\n");
     }
 
-    private Box.Result client(String trust, String user, String password) throws Exception {
+    private LaunchedServer.Result client(String trust, String user, String password) throws Exception {
         return client(Path.of(System.getProperty("java.home")), trust, user, password);
     }
 
     /** Runs {@link JmxPortClient} with nothing of AWA on its class path. */
-    private Box.Result client(Path jdk, String trust, String user, String password) throws Exception {
+    private LaunchedServer.Result client(Path jdk, String trust, String user, String password) throws Exception {
         String entry = JmxPortClient.class.getName().replace('.', '/') + ".class";
-        Path classes = box.directory().resolve("client");
+        Path classes = server.directory().resolve("client");
         Files.createDirectories(classes.resolve(entry).getParent());
         try (var in = JmxPortClient.class.getClassLoader().getResourceAsStream(entry)) {
             Files.write(classes.resolve(entry), in.readAllBytes());
@@ -199,7 +202,7 @@ class JmxPortIT {
             command.add("-Djavax.net.ssl.trustStorePassword=changeit");
         }
         command.addAll(List.of("-cp", "client", JmxPortClient.class.getName(), Integer.toString(port), user, password));
-        return Launcher.run(box.directory(), command);
+        return Launcher.run(server.directory(), command);
     }
 
     private void keytool(String... arguments) {
@@ -207,7 +210,7 @@ class JmxPortIT {
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.add("-J-XX:TieredStopAtLevel=1");
         command.addAll(List.of(arguments));
-        Box.Result made = Launcher.run(box.directory(), command);
+        LaunchedServer.Result made = Launcher.run(server.directory(), command);
         assertEquals(0, made.code(), made::toString);
     }
 }

@@ -35,39 +35,39 @@ class KeyRenewalIT {
     @Test
     @Tag("long")
     void completesRenewalFromEveryStageWithoutLosingWrites(@TempDir Path home) throws Exception {
-        try (Boxes cluster = Boxes.withKeys(home, 3)) {
+        try (LaunchedCluster cluster = LaunchedCluster.withKeys(home, 3)) {
             var writer = new Thread(() -> write(cluster), "writer");
             writer.start();
             try {
-                renew(cluster, cluster.box(2));
+                renew(cluster, cluster.server(2));
                 for (int stage = 1; stage <= STAGES; stage++) {
                     // The server that is a stage ahead continues the renewal, or one that is behind.
-                    for (Box continuing : List.of(cluster.box(1), cluster.box(3))) {
+                    for (LaunchedServer continuing : List.of(cluster.server(1), cluster.server(3))) {
                         interruptIn(stage, cluster);
                         renew(cluster, continuing);
                     }
                 }
             } finally {
                 isWriting.set(false);
-                writer.join(Box.LONGEST.toMillis());
+                writer.join(LaunchedServer.LONGEST.toMillis());
             }
 
             // A restart needs new connections, which only the renewed keys can establish.
-            assertEquals(0, cluster.box(3).stop());
+            assertEquals(0, cluster.server(3).stop());
             cluster.restore();
-            for (Box box : cluster.boxes()) {
-                Box.Result stored = box.awa("kv", "list", "load/", "--timeout", "60");
+            for (LaunchedServer server : cluster.servers()) {
+                LaunchedServer.Result stored = server.awa("kv", "list", "load/", "--timeout", "60");
                 Set<String> lost = new TreeSet<>(acknowledged);
                 stored.out().lines().forEach(lost::remove);
-                assertEquals(Set.of(), lost, () -> box.name() + ": " + stored.err());
+                assertEquals(Set.of(), lost, () -> server.name() + ": " + stored.err());
             }
         }
     }
 
-    private void write(Boxes cluster) {
+    private void write(LaunchedCluster cluster) {
         for (int number = 0; isWriting.get(); number++) {
             String name = Integer.toString(number);
-            if (cluster.box(number % 3 + 1)
+            if (cluster.server(number % 3 + 1)
                             .awa("kv", "set", "load/" + name, name)
                             .code()
                     == 0) {
@@ -77,55 +77,55 @@ class KeyRenewalIT {
     }
 
     /** Leaves the key files as an interrupted renewal does: all servers have the previous stage, and only the first has this one. */
-    private static void interruptIn(int stage, Boxes cluster) throws IOException {
-        Box first = cluster.box(1);
+    private static void interruptIn(int stage, LaunchedCluster cluster) throws IOException {
+        LaunchedServer first = cluster.server(1);
         for (int next = 1; next <= stage; next++) {
-            Box.Result advanced = first.awa("init", "--renew");
+            LaunchedServer.Result advanced = first.awa("init", "--renew");
             assertTrue(advanced.out().contains("stage " + next + " of " + STAGES), advanced::toString);
             awaitReload(first);
             if (next < stage) {
-                copyKeys(first, cluster.box(2));
-                copyKeys(first, cluster.box(3));
+                copyKeys(first, cluster.server(2));
+                copyKeys(first, cluster.server(3));
             }
         }
     }
 
-    private static void copyKeys(Box from, Box to) throws IOException {
+    private static void copyKeys(LaunchedServer from, LaunchedServer to) throws IOException {
         Path copy = Files.copy(
                 from.directory().resolve(KEYS), to.directory().resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.move(copy, to.directory().resolve(KEYS), StandardCopyOption.ATOMIC_MOVE);
         awaitReload(to);
     }
 
-    private static void awaitReload(Box box) throws IOException {
-        String entries = keys(box).stream()
+    private static void awaitReload(LaunchedServer server) throws IOException {
+        String entries = keys(server).stream()
                 .map(entry -> entry.alias() + (entry.isKey() ? "" : " \\(certificate only\\)") + " until [\\d-]+")
                 .collect(Collectors.joining(", "));
         Pattern reloaded = Pattern.compile(KEYS + " was read again: .* trusted keys: " + entries + "(?![\\d,-])");
-        await(box.name() + " uses the file")
-                .atMost(Box.LONGEST)
-                .until(() -> reloaded.matcher(box.log()).find());
+        await(server.name() + " uses the file")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> reloaded.matcher(server.log()).find());
     }
 
-    private void renew(Boxes cluster, Box through) throws IOException {
-        KeyStatus old = keys(cluster.box(3)).get(0);
+    private void renew(LaunchedCluster cluster, LaunchedServer through) throws IOException {
+        KeyStatus old = keys(cluster.server(3)).get(0);
 
-        Box.Result result = through.awa("keys", "renew");
+        LaunchedServer.Result result = through.awa("keys", "renew");
 
         assertEquals(0, result.code(), result::toString);
         int after = acknowledged.size();
         List<KeyStatus> renewed = keys(through);
         assertEquals(1, renewed.size(), renewed::toString);
         assertTrue(renewed.get(0).begins().isAfter(old.begins()), renewed::toString);
-        for (Box box : cluster.boxes()) {
-            assertEquals(renewed, keys(box), box.name());
+        for (LaunchedServer server : cluster.servers()) {
+            assertEquals(renewed, keys(server), server.name());
         }
-        await("writes continue").atMost(Box.LONGEST).until(() -> acknowledged.size() > after + 5);
+        await("writes continue").atMost(LaunchedServer.LONGEST).until(() -> acknowledged.size() > after + 5);
     }
 
-    private static List<KeyStatus> keys(Box box) throws IOException {
+    private static List<KeyStatus> keys(LaunchedServer server) throws IOException {
         return KeyStatus.read(
-                box.directory().resolve(KEYS),
-                Files.readString(box.directory().resolve("cluster.password")).strip());
+                server.directory().resolve(KEYS),
+                Files.readString(server.directory().resolve("cluster.password")).strip());
     }
 }

@@ -67,19 +67,19 @@ class KeyValueIT {
     private static final int CLIENTS = 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
     private Path home;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         home = directory;
-        cluster = Boxes.of(directory, 3);
+        cluster = LaunchedCluster.of(directory, 3);
     }
 
     /** Restarts servers that a failed test has left stopped. */
     @AfterEach
     void restore() {
-        if (!cluster.boxes().stream().allMatch(Box::isRunning)) {
+        if (!cluster.servers().stream().allMatch(LaunchedServer::isRunning)) {
             cluster.restore();
         }
     }
@@ -183,7 +183,7 @@ class KeyValueIT {
         assertEquals(
                 hostile.get(2) + "\n",
                 runInOwnProcess(3, "kv", "get", "hostile/2").out());
-        assertFalse(Files.exists(cluster.box(1).directory().resolve("pwned")));
+        assertFalse(Files.exists(cluster.server(1).directory().resolve("pwned")));
     }
 
     @Test
@@ -212,7 +212,7 @@ class KeyValueIT {
     @Test
     @Tag("R5")
     void letsOneOf20ConcurrentWritersWin() throws Exception {
-        try (Server server = cluster.box(1).connect()) {
+        try (Server server = cluster.server(1).connect()) {
             server.keyValue().set("owner", KvValue.of("free"));
             server.keyValue().set("same", KvValue.of("free"));
         }
@@ -251,11 +251,11 @@ class KeyValueIT {
         Path group = Files.createDirectories(
                 home.resolve("group/run")); // the files that members of the server's group can read
         for (String file : List.of("control.properties", "monitor.properties")) {
-            Files.copy(cluster.box(2).data().resolve("run").resolve(file), group.resolve(file));
+            Files.copy(cluster.server(2).data().resolve("run").resolve(file), group.resolve(file));
         }
         String data = group.getParent().toString();
         assertEquals("v\n", run(0, 2, "kv", "get", "looked/at", "--data", data).out());
-        Box.Result refused = run(77, 2, "kv", "set", "looked/at", "w", "--data", data);
+        LaunchedServer.Result refused = run(77, 2, "kv", "set", "looked/at", "w", "--data", data);
         assertEquals(1, refused.err().lines().count(), refused::toString);
         assertEquals("v", get(2, "looked/at").orElseThrow().value().text());
     }
@@ -267,12 +267,12 @@ class KeyValueIT {
         var received = new CopyOnWriteArrayList<Long>();
         List<Long> written = new ArrayList<>();
         long since;
-        try (Server server = cluster.box(2).connect()) {
+        try (Server server = cluster.server(2).connect()) {
             since = server.keyValue().stats().revision();
         }
         Path printed = home.resolve("watched");
         Process command = Launcher.builder(
-                        cluster.box(1).directory(),
+                        cluster.server(1).directory(),
                         Launcher.command("kv", "watch", "watched/", "--since", Long.toString(since), "--json"))
                 .redirectOutput(printed.toFile())
                 .redirectError(home.resolve("watched.err").toFile())
@@ -280,15 +280,21 @@ class KeyValueIT {
         try (RemoteAwa watching = RemoteAwa.connect(List.of(access(1, "monitor"), access(3, "monitor")), TIMEOUT);
                 var watch = watching.keyValue().watch("watched/", since, new RevisionRecorder(received))) {
             write(written, 3);
-            await("the first changes").atMost(Box.LONGEST).until(() -> received.equals(written) && lines(printed) == 3);
+            await("the first changes")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> received.equals(written) && lines(printed) == 3);
 
-            cluster.box(1).kill9();
+            cluster.server(1).kill9();
             write(written, 3);
-            await("the watch has moved to another server").atMost(Box.LONGEST).until(() -> received.equals(written));
+            await("the watch has moved to another server")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> received.equals(written));
 
             cluster.restore();
             write(written, 1);
-            await("the watch command continues").atMost(Box.LONGEST).until(() -> lines(printed) == written.size());
+            await("the watch command continues")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> lines(printed) == written.size());
             await("the watch of the Java client continues").atMost(TIMEOUT).until(() -> received.equals(written));
             assertTrue(
                     watch.revision() >= written.get(written.size() - 1)); // AWA's own keys also increase the revision
@@ -309,21 +315,21 @@ class KeyValueIT {
     @Tag("long")
     void withoutQuorumReadsOnlyLocalCopyAndWritesNothing() {
         run(0, 1, "kv", "set", "majority", "there");
-        Box survivor = cluster.box(1);
-        cluster.box(2).kill9();
-        cluster.box(3).kill9();
+        LaunchedServer survivor = cluster.server(1);
+        cluster.server(2).kill9();
+        cluster.server(3).kill9();
         await("the survivor reports neither quorum nor leader")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> !survivor.status().getBoolean("quorum")
                         && survivor.status().getString("leader", "").isEmpty());
 
-        Box.Result written = run(106, 1, "kv", "set", "majority", "gone");
+        LaunchedServer.Result written = run(106, 1, "kv", "set", "majority", "gone");
         assertTrue(written.err().contains("nothing was written"), written::toString);
         run(106, 1, "kv", "unset", "majority");
         run(106, 1, "kv", "get", "majority", "--timeout", "2");
         run(106, 1, "kv", "list", "--timeout", "2");
         run(106, 1, "lock", "list", "--timeout", "2");
-        Box.Result local = run(0, 1, "kv", "get", "majority", "--local");
+        LaunchedServer.Result local = run(0, 1, "kv", "get", "majority", "--local");
         assertEquals("there\n", local.out());
         assertTrue(
                 local.err().matches("(?s)awa: local copy of db-1 at revision \\d+, last known .* ago\\n"), local.err());
@@ -338,33 +344,34 @@ class KeyValueIT {
     @Tag("R6")
     @Tag("R12")
     void appliesWriteOfUnknownOutcomeOnceWhenRepeated() throws Exception {
-        String name = cluster.box(1).status().getString("leader");
-        Box leader = box(name);
-        List<Box> others = cluster.boxes().stream().filter(box -> box != leader).toList();
+        String name = cluster.server(1).status().getString("leader");
+        LaunchedServer leader = server(name);
+        List<LaunchedServer> others =
+                cluster.servers().stream().filter(node -> node != leader).toList();
         CommandId id;
         var write = new KvWrite.Set("unseen", KvValue.of("v"), 0);
         Outcome outcome;
         try (Server server = leader.connect()) {
             id = server.keyValue().newCommandId();
-            for (Box other : others) {
+            for (LaunchedServer other : others) {
                 other.signal("STOP");
             }
             outcome = server.keyValue().write(id, write, Duration.ofMillis(300));
         } finally {
-            for (Box other : others) {
+            for (LaunchedServer other : others) {
                 other.signal("CONT");
             }
         }
         cluster.awaitAllOnline();
 
         assertInstanceOf(Outcome.Unknown.class, outcome);
-        int box = cluster.boxes().indexOf(others.get(0)) + 1;
-        run(0, box, "kv", "set", "unseen", "v", "--id", id.toString());
-        run(0, box, "changes", "--id", id.toString());
+        int node = cluster.servers().indexOf(others.get(0)) + 1;
+        run(0, node, "kv", "set", "unseen", "v", "--id", id.toString());
+        run(0, node, "changes", "--id", id.toString());
         try (Server server = others.get(1).connect()) {
             var changes = assertInstanceOf(
                     KvChanges.Changes.class, server.keyValue().changes("unseen", 0, 10, Duration.ZERO));
-            await().atMost(TIMEOUT).until(() -> get(box, "unseen").isPresent());
+            await().atMost(TIMEOUT).until(() -> get(node, "unseen").isPresent());
             assertTrue(changes.changes().size() <= 1, changes::toString);
         }
     }
@@ -376,20 +383,20 @@ class KeyValueIT {
     @Test
     @Tag("R6")
     void returns124AndCommandIdWhenWriteTimesOut() throws Exception {
-        Box.Result written = null;
+        LaunchedServer.Result written = null;
         for (int attempt = 0; attempt < 5 && (written == null || written.code() != 124); attempt++) {
-            String name = cluster.box(1).status().getString("leader");
-            List<Box> others = cluster.boxes().stream()
-                    .filter(box -> !box.name().equals(name))
+            String name = cluster.server(1).status().getString("leader");
+            List<LaunchedServer> others = cluster.servers().stream()
+                    .filter(node -> !node.name().equals(name))
                     .toList();
-            int leader = cluster.boxes().indexOf(box(name)) + 1;
-            for (Box other : others) {
+            int leader = cluster.servers().indexOf(server(name)) + 1;
+            for (LaunchedServer other : others) {
                 other.signal("STOP");
             }
             try {
-                written = cluster.box(leader).awa("kv", "set", "unanswered", "v", "--timeout", "1");
+                written = cluster.server(leader).awa("kv", "set", "unanswered", "v", "--timeout", "1");
             } finally {
-                for (Box other : others) {
+                for (LaunchedServer other : others) {
                     other.signal("CONT");
                 }
             }
@@ -404,20 +411,20 @@ class KeyValueIT {
         run(0, 2, "changes", "--id", commandId);
     }
 
-    private Box box(String name) {
-        return cluster.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private LaunchedServer server(String name) {
+        return cluster.servers().stream()
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     private void write(List<Long> written, int count) {
-        try (Server server = cluster.box(2).connect()) {
+        try (Server server = cluster.server(2).connect()) {
             for (int i = 0; i < count; i++) {
                 var id = server.keyValue().newCommandId();
                 var write = new KvWrite.Set("watched/" + written.size(), KvValue.of("v"), 0);
                 await("a write")
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> server.keyValue().write(id, write, TIMEOUT) instanceof Done);
                 var outcome = assertInstanceOf(Done.class, server.keyValue().write(id, write, TIMEOUT));
                 written.add(outcome.number());
@@ -432,17 +439,20 @@ class KeyValueIT {
         try {
             List<Future<Outcome>> outcomes = IntStream.range(0, CLIENTS)
                     .mapToObj(client -> threads.submit(() -> {
-                        try (Server server = cluster.box(1 + client % 3).connect()) {
+                        try (Server server = cluster.server(1 + client % 3).connect()) {
                             ready.countDown();
                             ready.await();
                             return server.keyValue()
-                                    .write(server.keyValue().newCommandId(), writes.apply(client), Box.LONGEST);
+                                    .write(
+                                            server.keyValue().newCommandId(),
+                                            writes.apply(client),
+                                            LaunchedServer.LONGEST);
                         }
                     }))
                     .toList();
             List<Outcome> all = new ArrayList<>();
             for (Future<Outcome> outcome : outcomes) {
-                all.add(outcome.get(Box.LONGEST.toSeconds(), TimeUnit.SECONDS));
+                all.add(outcome.get(LaunchedServer.LONGEST.toSeconds(), TimeUnit.SECONDS));
             }
             return all;
         } finally {
@@ -456,41 +466,42 @@ class KeyValueIT {
                 outcomes.stream().filter(outcome -> outcome.isRefused(why)).count());
     }
 
-    private Box.Result runInOwnProcess(int box, String... arguments) {
-        Box.Result result = cluster.box(box).runInOwnProcess(arguments);
+    private LaunchedServer.Result runInOwnProcess(int node, String... arguments) {
+        LaunchedServer.Result result = cluster.server(node).runInOwnProcess(arguments);
         assertEquals(0, result.code(), () -> List.of(arguments) + ": " + result);
         return result;
     }
 
-    private Box.Result run(int code, int box, String... arguments) {
-        Box.Result result = cluster.box(box).awa(arguments);
+    private LaunchedServer.Result run(int code, int node, String... arguments) {
+        LaunchedServer.Result result = cluster.server(node).awa(arguments);
         assertEquals(code, result.code(), () -> List.of(arguments) + ": " + result);
         return result;
     }
 
-    private Optional<KvEntry> get(int box, String key) {
-        try (Server server = cluster.box(box).connect()) {
+    private Optional<KvEntry> get(int node, String key) {
+        try (Server server = cluster.server(node).connect()) {
             Reading<Optional<KvEntry>> reading = server.keyValue().get(key);
             return reading instanceof Reading.Found<Optional<KvEntry>> found ? found.value() : Optional.empty();
         }
     }
 
-    private byte[] raw(Map<String, String> environment, int box, String... arguments) throws Exception {
+    private byte[] raw(Map<String, String> environment, int node, String... arguments) throws Exception {
         Path out = home.resolve("raw");
-        var builder = Launcher.builder(cluster.box(box).directory(), Launcher.command(arguments));
+        var builder = Launcher.builder(cluster.server(node).directory(), Launcher.command(arguments));
         builder.environment().putAll(environment);
         Process process = builder.redirectOutput(out.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        assertTrue(process.waitFor(Box.LONGEST.toSeconds(), TimeUnit.SECONDS));
+        assertTrue(process.waitFor(LaunchedServer.LONGEST.toSeconds(), TimeUnit.SECONDS));
         assertEquals(0, process.exitValue(), () -> List.of(arguments).toString());
         return Files.readAllBytes(out);
     }
 
-    private Supplier<RemoteServer> access(int box, String role) {
+    private Supplier<RemoteServer> access(int node, String role) {
         return () -> {
             var access = new Properties();
-            try (var reader = Files.newBufferedReader(cluster.box(box).data().resolve("run/" + role + ".properties"))) {
+            try (var reader =
+                    Files.newBufferedReader(cluster.server(node).data().resolve("run/" + role + ".properties"))) {
                 access.load(reader);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -500,7 +511,7 @@ class KeyValueIT {
         };
     }
 
-    private static JsonObject json(Box.Result result) {
+    private static JsonObject json(LaunchedServer.Result result) {
         return Json.createReader(new StringReader(result.out())).readObject();
     }
 

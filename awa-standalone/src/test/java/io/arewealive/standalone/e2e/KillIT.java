@@ -44,22 +44,22 @@ class KillIT {
     @TempDir
     private Path home;
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
     private List<NodeChange> checked = List.of();
 
     @BeforeEach
     void start() throws IOException {
-        cluster = Boxes.withDatabases(home, 3);
-        try (Server server = cluster.box(1).connect()) { // the end of the test reads all changes
+        cluster = LaunchedCluster.withDatabases(home, 3);
+        try (Server server = cluster.server(1).connect()) { // the end of the test reads all changes
             server.settings()
-                    .set(server.settings().newCommandId(), "awa.changes.keep", "1000000", Box.LONGEST)
+                    .set(server.settings().newCommandId(), "awa.changes.keep", "1000000", LaunchedServer.LONGEST)
                     .orElseThrow();
         }
         for (int number = 1; number <= WRITERS; number++) {
             var journal = new Journal(home.resolve("acknowledged-" + number));
             journals.add(journal);
             Lock writeLock = quiescence.readLock();
-            var writer = new Writer("w" + number, cluster.boxes(), seed + number, writeLock, journal);
+            var writer = new Writer("w" + number, cluster.servers(), seed + number, writeLock, journal);
             writers.add(writer);
             var thread = new Thread(writer, "writer-" + number);
             thread.setDaemon(true);
@@ -89,17 +89,17 @@ class KillIT {
     private void killInRounds(int count) throws IOException {
         for (int round = 0; round < count; round++) {
             awaitWrites(1 + random.nextInt(6));
-            List<Box> killed = victims(round);
-            killed.forEach(box -> ProcessHandle.of(box.pid()).ifPresent(ProcessHandle::destroyForcibly));
-            killed.forEach(Box::kill9);
+            List<LaunchedServer> killed = victims(round);
+            killed.forEach(node -> ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly));
+            killed.forEach(LaunchedServer::kill9);
             if (killed.size() == 1) {
                 awaitWrites(2);
             }
-            killed.forEach(Box::start);
+            killed.forEach(LaunchedServer::start);
             if (round % 4 == 3) {
-                killed.forEach(Box::awaitServing);
-                killed.forEach(Box::kill9);
-                killed.forEach(Box::start);
+                killed.forEach(LaunchedServer::awaitServing);
+                killed.forEach(LaunchedServer::kill9);
+                killed.forEach(LaunchedServer::start);
             }
             awaitWrites(2);
             check("round " + round + " of seed " + seed);
@@ -111,15 +111,17 @@ class KillIT {
     }
 
     /** Selects one server, all, two, or one that is killed again right after its restart. */
-    private List<Box> victims(int round) {
-        List<Box> boxes = new ArrayList<>(cluster.boxes());
-        Collections.shuffle(boxes, random);
-        return boxes.subList(0, List.of(1, 3, 2, 1).get(round % 4));
+    private List<LaunchedServer> victims(int round) {
+        List<LaunchedServer> servers = new ArrayList<>(cluster.servers());
+        Collections.shuffle(servers, random);
+        return servers.subList(0, List.of(1, 3, 2, 1).get(round % 4));
     }
 
     private void awaitWrites(long more) {
         long wanted = acknowledgedWrites() + more;
-        await("writes " + wanted + " of seed " + seed).atMost(Box.LONGEST).until(() -> acknowledgedWrites() >= wanted);
+        await("writes " + wanted + " of seed " + seed)
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> acknowledgedWrites() >= wanted);
     }
 
     private long acknowledgedWrites() {
@@ -129,14 +131,14 @@ class KillIT {
     private void check(String round) throws IOException {
         quiescence.writeLock().lock();
         try {
-            cluster.boxes().forEach(Box::awaitServing);
+            cluster.servers().forEach(LaunchedServer::awaitServing);
             await(round + ": equal node tables")
-                    .atMost(Box.LONGEST)
+                    .atMost(LaunchedServer.LONGEST)
                     .ignoreExceptions()
                     .until(this::allAreEqual);
-            Picture first = Picture.of(cluster.box(1), checked).assertConsistent(round);
-            for (Box box : cluster.boxes()) {
-                assertEquals(first, Picture.of(box, checked), round);
+            Picture first = Picture.of(cluster.server(1), checked).assertConsistent(round);
+            for (LaunchedServer node : cluster.servers()) {
+                assertEquals(first, Picture.of(node, checked), round);
             }
             checked = first.changes();
             for (Writer writer : writers) {
@@ -149,8 +151,8 @@ class KillIT {
 
     private boolean allAreEqual() {
         Set<String> states = new HashSet<>();
-        for (Box box : cluster.boxes()) {
-            try (Server server = box.connect()) {
+        for (LaunchedServer node : cluster.servers()) {
+            try (Server server = node.connect()) {
                 states.add(server.nodes().version() + " " + server.nodes().hash());
             }
         }

@@ -26,9 +26,10 @@ final class KvClients implements AutoCloseable {
     private final List<KvWorker> workers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    KvClients(Boxes cluster, long seed) {
+    KvClients(LaunchedCluster cluster, long seed) {
         this.seed = seed;
-        List<Path> servers = cluster.boxes().stream().map(Box::data).toList();
+        List<Path> servers =
+                cluster.servers().stream().map(LaunchedServer::data).toList();
         for (int client = 1; client <= CLIENTS; client++) {
             var worker = new KvWorker(client, servers, MAX_PER_KEY, seed + client, history::add);
             workers.add(worker);
@@ -48,7 +49,7 @@ final class KvClients implements AutoCloseable {
     void awaitOperations(int operations) {
         int target = history.size() + operations;
         await("operations of seed " + seed)
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> {
                     workers.forEach(KvWorker::assertNotFailed);
@@ -60,7 +61,7 @@ final class KvClients implements AutoCloseable {
     void finishAndCheck(String what) throws InterruptedException {
         workers.forEach(KvWorker::stop);
         for (Thread thread : threads) { // the results of pending operations belong to the history, too
-            thread.join(Box.LONGEST.toMillis());
+            thread.join(LaunchedServer.LONGEST.toMillis());
             assertFalse(thread.isAlive(), thread::getName);
         }
         workers.forEach(KvWorker::assertNotFailed);

@@ -65,7 +65,7 @@ class LargeFilesIT {
     }
 
     private void assertFails(int code, String message, List<String> command) {
-        Box.Result result = Launcher.run(home, command);
+        LaunchedServer.Result result = Launcher.run(home, command);
 
         assertEquals(code, result.code(), result::toString);
         assertTrue(result.err().contains(message), result::toString);

@@ -72,7 +72,7 @@ public final class Launcher {
         return builder;
     }
 
-    static Box.Result run(Path directory, List<String> command) {
+    static LaunchedServer.Result run(Path directory, List<String> command) {
         try {
             Path out = Files.createTempFile("awa-e2e", ".out");
             Path err = Files.createTempFile("awa-e2e", ".err");
@@ -84,7 +84,7 @@ public final class Launcher {
                 if (!process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
                     throw new AssertionError("still running: " + command);
                 }
-                return new Box.Result(process.exitValue(), Files.readString(out), Files.readString(err));
+                return new LaunchedServer.Result(process.exitValue(), Files.readString(out), Files.readString(err));
             } finally {
                 process.destroyForcibly();
                 Files.delete(out);

@@ -31,7 +31,7 @@ class LeadershipsIT {
     @Tag("C2")
     @Tag("C8")
     void showsLeaderWithReasonsAndRepairsUnreadableRecord() {
-        try (Box server = new Box(home, "db-1").withoutDatabase()) {
+        try (LaunchedServer server = new LaunchedServer(home, "db-1").withoutDatabase()) {
             server.start("--first").awaitServing();
             assertEquals(0, server.awa("config", "set", "awa.lease", "10s").code());
             try (Awa first = join(server, "web-1");
@@ -71,7 +71,7 @@ class LeadershipsIT {
 
     @Test
     void operatorReleasesALockOnlyWithItsTokenAndForce() {
-        try (Box server = new Box(home, "db-1").withoutDatabase()) {
+        try (LaunchedServer server = new LaunchedServer(home, "db-1").withoutDatabase()) {
             server.start("--first").awaitServing();
             try (Awa service = join(server, "web-1")) {
                 Duration hour = Duration.ofHours(1);
@@ -103,12 +103,12 @@ class LeadershipsIT {
         return shown.get("leader").equals(Json.createValue(node));
     }
 
-    private static JsonObject awaitShown(Box server, Predicate<JsonObject> wanted) {
+    private static JsonObject awaitShown(LaunchedServer server, Predicate<JsonObject> wanted) {
         return await("awa leadership show report")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> {
-                            Box.Result run = server.awa("leadership", "show", "report", "--json");
+                            LaunchedServer.Result run = server.awa("leadership", "show", "report", "--json");
                             String json = run.out().isEmpty() ? "{\"leader\":null,\"candidates\":[]}" : run.out();
                             return Json.createReader(new StringReader(json)).readObject();
                         },
@@ -116,9 +116,9 @@ class LeadershipsIT {
     }
 
     /** Returns the command that status recommends for the record that cannot be read. */
-    private static String awaitRemedy(Box server) {
+    private static String awaitRemedy(LaunchedServer server) {
         return await("the remedy")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> server.status().getJsonArray("problems").getValuesAs(JsonObject.class).stream()
                                 .filter(problem -> problem.getString("subject").equals("leadership report"))
@@ -130,7 +130,7 @@ class LeadershipsIT {
                         remedy -> !remedy.isEmpty());
     }
 
-    private static Awa join(Box server, String name) {
+    private static Awa join(LaunchedServer server, String name) {
         return Awa.builder()
                 .cluster("awa")
                 .name(name)

@@ -35,7 +35,7 @@ class LinearizableIT {
     @TempDir
     private Path home;
 
-    private Optional<Boxes> cluster = Optional.empty();
+    private Optional<LaunchedCluster> cluster = Optional.empty();
     private Optional<KvClients> clients = Optional.empty();
     private int kills;
     private int suspensions;
@@ -43,7 +43,7 @@ class LinearizableIT {
     @AfterEach
     void close() {
         clients.ifPresent(KvClients::close);
-        cluster.ifPresent(Boxes::close);
+        cluster.ifPresent(LaunchedCluster::close);
     }
 
     @Test
@@ -98,14 +98,14 @@ class LinearizableIT {
     }
 
     private void start(int size) {
-        Boxes started = Boxes.of(home, size);
+        LaunchedCluster started = LaunchedCluster.of(home, size);
         cluster = Optional.of(started);
         clients = Optional.of(new KvClients(started, seed));
         progress(200);
     }
 
-    private List<Box> boxes() {
-        return cluster.orElseThrow().boxes();
+    private List<LaunchedServer> servers() {
+        return cluster.orElseThrow().servers();
     }
 
     private void progress(int operations) {
@@ -121,17 +121,17 @@ class LinearizableIT {
     }
 
     private void killAll() {
-        kill(boxes(), 0);
+        kill(servers(), 0);
     }
 
     /** Kills servers, waits for this many operations through the remaining ones, and restarts the killed ones. */
-    private void kill(List<Box> victims, int meanwhile) {
-        victims.forEach(box -> ProcessHandle.of(box.pid()).ifPresent(ProcessHandle::destroyForcibly));
-        victims.forEach(Box::kill9);
+    private void kill(List<LaunchedServer> victims, int meanwhile) {
+        victims.forEach(node -> ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly));
+        victims.forEach(LaunchedServer::kill9);
         kills += victims.size();
         progress(meanwhile);
-        victims.forEach(Box::start);
-        victims.forEach(Box::awaitServing);
+        victims.forEach(LaunchedServer::start);
+        victims.forEach(LaunchedServer::awaitServing);
         progress(60);
     }
 
@@ -143,7 +143,7 @@ class LinearizableIT {
         suspend(follower(), time);
     }
 
-    private void suspend(Box victim, Duration time) throws IOException, InterruptedException {
+    private void suspend(LaunchedServer victim, Duration time) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         victim.signal("STOP");
         suspensions++;
@@ -156,24 +156,25 @@ class LinearizableIT {
         progress(60);
     }
 
-    private Box leader() {
+    private LaunchedServer leader() {
         return await("a leader of seed " + seed)
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(this::leaderNow, Optional::isPresent)
                 .orElseThrow();
     }
 
-    private Box follower() {
-        Box leader = leader();
-        List<Box> others = boxes().stream().filter(box -> !box.equals(leader)).toList();
+    private LaunchedServer follower() {
+        LaunchedServer leader = leader();
+        List<LaunchedServer> others =
+                servers().stream().filter(node -> !node.equals(leader)).toList();
         return others.get(random.nextInt(others.size()));
     }
 
     /** Returns the leader that most servers name, and asserts that no term has two. */
-    private Optional<Box> leaderNow() {
+    private Optional<LaunchedServer> leaderNow() {
         Map<String, Integer> named = new ConcurrentHashMap<>();
-        for (Box box : boxes()) {
-            try (Server server = box.connect()) {
+        for (LaunchedServer node : servers()) {
+            try (Server server = node.connect()) {
                 ClusterStatus status = server.status();
                 status.leader().ifPresent(name -> {
                     named.merge(name, 1, Integer::sum);
@@ -184,8 +185,8 @@ class LinearizableIT {
                 // the server is not ready yet
             }
         }
-        return boxes().stream()
-                .filter(box -> named.getOrDefault(box.name(), 0) > boxes().size() / 2)
+        return servers().stream()
+                .filter(node -> named.getOrDefault(node.name(), 0) > servers().size() / 2)
                 .findFirst();
     }
 
@@ -196,7 +197,7 @@ class LinearizableIT {
         cluster.orElseThrow().awaitAllOnline();
         progress(60);
         clients.orElseThrow()
-                .finishAndCheck(boxes().size() + " servers, " + kills + " kills, " + suspensions + " suspensions, "
+                .finishAndCheck(servers().size() + " servers, " + kills + " kills, " + suspensions + " suspensions, "
                         + leaders.size() + " leaders");
     }
 }

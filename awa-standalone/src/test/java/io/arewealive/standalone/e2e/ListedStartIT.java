@@ -41,32 +41,40 @@ class ListedStartIT {
     @TempDir
     private Path home;
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     /** Prepares the servers like those of three hosts: each has its own settings, and the files that {@code awa init} created on the first. */
     @BeforeEach
     void prepare() throws IOException {
-        cluster = new Boxes(IntStream.rangeClosed(1, SIZE)
-                .mapToObj(number -> new Box(home, "db-" + number).withoutDatabase())
+        cluster = new LaunchedCluster(IntStream.rangeClosed(1, SIZE)
+                .mapToObj(number -> new LaunchedServer(home, "db-" + number).withoutDatabase())
                 .toList());
         String list = IntStream.range(0, SIZE)
-                .mapToObj(i -> HOSTS.get(i) + ":" + cluster.boxes().get(i).port())
+                .mapToObj(i -> HOSTS.get(i) + ":" + cluster.servers().get(i).port())
                 .collect(Collectors.joining(","));
-        init(cluster.box(1), list, "--cluster", "orders");
-        cluster.boxes().subList(1, SIZE).parallelStream()
-                .forEach(box ->
-                        init(box, list, "--from", cluster.box(1).directory().toString()));
-        for (Box box : cluster.boxes()) {
-            Files.writeString(box.directory().resolve("awa.properties"), "awa.bootstrap=seeds\n");
+        init(cluster.server(1), list, "--cluster", "orders");
+        cluster.servers().subList(1, SIZE).parallelStream()
+                .forEach(node ->
+                        init(node, list, "--from", cluster.server(1).directory().toString()));
+        for (LaunchedServer node : cluster.servers()) {
+            Files.writeString(node.directory().resolve("awa.properties"), "awa.bootstrap=seeds\n");
         }
     }
 
-    private static void init(Box box, String list, String... additional) {
+    private static void init(LaunchedServer node, String list, String... additional) {
         String[] common = {
-            "init", "--name", box.name(), "--host", "127.0.0.1", "--port", Integer.toString(box.port()), "--join", list
+            "init",
+            "--name",
+            node.name(),
+            "--host",
+            "127.0.0.1",
+            "--port",
+            Integer.toString(node.port()),
+            "--join",
+            list
         };
-        Box.Result made =
-                box.awa(Stream.of(common, additional).flatMap(Stream::of).toArray(String[]::new));
+        LaunchedServer.Result made =
+                node.awa(Stream.of(common, additional).flatMap(Stream::of).toArray(String[]::new));
         assertEquals(0, made.code(), made::toString);
     }
 
@@ -101,16 +109,20 @@ class ListedStartIT {
         long masters = 0;
         for (int round = 0; round < times; round++) {
             long start = System.nanoTime();
-            cluster.boxes().forEach(Box::start);
+            cluster.servers().forEach(LaunchedServer::start);
             long started = millisSince(start);
             assertTrue(started < 1_000, "started within " + started + " ms");
-            cluster.boxes().forEach(Box::awaitServing);
-            await("a master").atMost(Box.LONGEST).until(() -> !masters().isEmpty());
+            cluster.servers().forEach(LaunchedServer::awaitServing);
+            await("a master")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> !masters().isEmpty());
             first.add(millisSince(start));
-            await("all servers report the same master").atMost(Box.LONGEST).until(() -> {
-                List<String> names = masters();
-                return names.size() == SIZE && Set.copyOf(names).size() == 1;
-            });
+            await("all servers report the same master")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> {
+                        List<String> names = masters();
+                        return names.size() == SIZE && Set.copyOf(names).size() == 1;
+                    });
             agreed.add(millisSince(start));
 
             assertEquals(1, clusterIds().size(), "round " + round);
@@ -132,9 +144,9 @@ class ListedStartIT {
 
     /** The master, with its token, as reported by each server that knows one. */
     private List<String> masters() {
-        return cluster.boxes().stream()
-                .flatMap(box -> {
-                    try (Server server = box.connect()) {
+        return cluster.servers().stream()
+                .flatMap(node -> {
+                    try (Server server = node.connect()) {
                         return server.status().master().stream()
                                 .filter(master -> master.leader().isPresent())
                                 .map(master -> master.leader().get() + " " + master.token());
@@ -145,7 +157,7 @@ class ListedStartIT {
 
     /** Returns how many masters the cluster has elected so far, and prints the events if there was more than one. */
     private long electedMasters() {
-        try (Server server = cluster.box(1).connect()) {
+        try (Server server = cluster.server(1).connect()) {
             List<Event> events = server.events().since(EventStream.CLUSTER, 0, 1_000);
             long masters = events.stream()
                     .filter(event -> event.type() == EventType.MASTER)
@@ -153,16 +165,16 @@ class ListedStartIT {
             if (masters > 1) {
                 events.forEach(event -> System.out.println(event.time() + " " + event.message()));
                 System.out.println(server.status().master());
-                cluster.boxes().forEach(box -> System.out.println(box.log()));
+                cluster.servers().forEach(node -> System.out.println(node.log()));
             }
             return masters;
         }
     }
 
     private void reset() throws IOException {
-        cluster.boxes().forEach(Box::kill9);
-        for (Box box : cluster.boxes()) {
-            empty(box.data());
+        cluster.servers().forEach(LaunchedServer::kill9);
+        for (LaunchedServer node : cluster.servers()) {
+            empty(node.data());
         }
     }
 
@@ -170,16 +182,16 @@ class ListedStartIT {
     private void formRepeatedly(int times) throws IOException {
         List<Long> millis = new ArrayList<>();
         for (int round = 0; round < times; round++) {
-            List<Box> order = new ArrayList<>(cluster.boxes());
+            List<LaunchedServer> order = new ArrayList<>(cluster.servers());
             Collections.shuffle(order, random);
-            var early = new Boxes(round % 2 == 1 ? order : order.subList(0, SIZE - 1));
+            var early = new LaunchedCluster(round % 2 == 1 ? order : order.subList(0, SIZE - 1));
             String at = "round " + round + " of seed " + seed;
 
             long start = System.nanoTime();
-            early.boxes().forEach(Box::start);
+            early.servers().forEach(LaunchedServer::start);
             early.awaitAllOnline();
             millis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
-            order.stream().filter(box -> !early.boxes().contains(box)).forEach(Box::start);
+            order.stream().filter(node -> !early.servers().contains(node)).forEach(LaunchedServer::start);
             cluster.awaitAllOnline();
 
             assertEquals(1, clusterIds().size(), at);
@@ -191,8 +203,8 @@ class ListedStartIT {
 
     private Set<String> clusterIds() throws IOException {
         Set<String> ids = new HashSet<>();
-        for (Box box : cluster.boxes()) {
-            ids.addAll(Files.readAllLines(box.data().resolve("identity")).stream()
+        for (LaunchedServer node : cluster.servers()) {
+            ids.addAll(Files.readAllLines(node.data().resolve("identity")).stream()
                     .filter(line -> line.startsWith("cluster.id"))
                     .toList());
         }
@@ -200,9 +212,9 @@ class ListedStartIT {
     }
 
     private Set<String> securities() {
-        return cluster.boxes().stream()
-                .map(box -> {
-                    try (Server server = box.connect()) {
+        return cluster.servers().stream()
+                .map(node -> {
+                    try (Server server = node.connect()) {
                         return server.status().security();
                     }
                 })

@@ -103,7 +103,7 @@ record LockedPackage(Path home) {
     /** Waits until the program runs, and returns its node. */
     String awaitRunning() {
         return await("the package runs")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .ignoreExceptions() // its files may disappear meanwhile
                 .until(this::runningNode, Optional::isPresent)
                 .orElseThrow();

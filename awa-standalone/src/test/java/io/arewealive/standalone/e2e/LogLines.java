@@ -32,10 +32,10 @@ final class LogLines {
         return line.replaceFirst("^(\\S+:\\d\\d)\\.\\d{3}Z", "$1");
     }
 
-    static void assertOneLinePerEvent(Box box) {
-        List<String> lines = box.log().lines().toList();
+    static void assertOneLinePerEvent(LaunchedServer server) {
+        List<String> lines = server.log().lines().toList();
         for (String line : lines) {
-            assertTrue(LINE.matcher(line).matches(), () -> box.name() + ": " + line);
+            assertTrue(LINE.matcher(line).matches(), () -> server.name() + ": " + line);
         }
         // On a busy machine, a node can lose and find its leader twice in a second. Each of these lines must report a
         // change.
@@ -52,13 +52,13 @@ final class LogLines {
                 .map(LogLines::toSeconds)
                 .collect(Collectors.groupingBy(line -> line, TreeMap::new, Collectors.counting()));
         counts.values().removeIf(count -> count == 1);
-        assertEquals(Map.of(), counts, () -> box.name() + " logged a line twice within a second");
-        assertTrue(lines.size() < MAX_LINES, () -> box.name() + " wrote " + lines.size() + " lines");
+        assertEquals(Map.of(), counts, () -> server.name() + " logged a line twice within a second");
+        assertTrue(lines.size() < MAX_LINES, () -> server.name() + " wrote " + lines.size() + " lines");
     }
 
     /** The warnings and errors, except that a server has not joined yet: on a busy machine, that is normal. */
-    static List<String> alerts(Box box) {
-        return box.log()
+    static List<String> alerts(LaunchedServer server) {
+        return server.log()
                 .lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
                 .filter(line -> !line.contains(" has not joined a cluster yet: "))

@@ -16,29 +16,29 @@ class LongLeaseIT {
 
     @Test
     void serverLengthensItsHeldLeaseUntilAnOperatorFixesIt(@TempDir Path home) {
-        try (var cluster = Boxes.of(home, 1)) {
-            Box box = cluster.box(1);
+        try (var cluster = LaunchedCluster.of(home, 1)) {
+            LaunchedServer server = cluster.server(1);
 
             await().atMost(TIMEOUT).pollInterval(PAUSE).until(() -> {
-                box.signal("STOP");
-                await().pollDelay(PAUSE).until(box::isRunning);
-                box.signal("CONT");
-                return box.log().contains("lease extended to 10s");
+                server.signal("STOP");
+                await().pollDelay(PAUSE).until(server::isRunning);
+                server.signal("CONT");
+                return server.log().contains("lease extended to 10s");
             });
 
-            awaitLease(box, "10 s");
-            Box.Result status = box.awa("status");
+            awaitLease(server, "10 s");
+            LaunchedServer.Result status = server.awa("status");
             assertTrue(status.out().contains("lease extended to 10s after repeated CPU starvation"), status::toString);
 
-            assertEquals(0, box.awa("config", "set", "awa.lease", "2s").code());
-            awaitLease(box, "2 s");
-            assertEquals(false, box.status().toString().contains("long-lease"));
+            assertEquals(0, server.awa("config", "set", "awa.lease", "2s").code());
+            awaitLease(server, "2 s");
+            assertEquals(false, server.status().toString().contains("long-lease"));
         }
     }
 
-    private static void awaitLease(Box box, String time) {
+    private static void awaitLease(LaunchedServer server, String time) {
         await().atMost(TIMEOUT).untilAsserted(() -> {
-            Box.Result leases = box.awa("kv", "lease", "list");
+            LaunchedServer.Result leases = server.awa("kv", "lease", "list");
             assertTrue(leases.out().contains(" " + time + " "), leases::toString);
         });
     }

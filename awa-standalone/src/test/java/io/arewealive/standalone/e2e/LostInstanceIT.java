@@ -67,7 +67,7 @@ class LostInstanceIT {
     }
 
     private static void awaitLosses(MBeanServerConnection beans, String... instances) {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .ignoreException(InstanceNotFoundException.class)
                 .untilAsserted(() -> assertEquals(
                         List.of(instances),

@@ -41,7 +41,7 @@ record MarkerPackage(Path home, String name) {
             """;
 
     /** Lets a server find these packages, and adds further settings. */
-    static void configure(Box server, Path home, String settings) {
+    static void configure(LaunchedServer server, Path home, String settings) {
         try {
             Path scripts = Files.createDirectories(home.resolve("packages"));
             Files.writeString(
@@ -93,7 +93,7 @@ record MarkerPackage(Path home, String name) {
     }
 
     /** Returns "STATE on NODE", as the server shows it. */
-    String state(Box server) {
+    String state(LaunchedServer server) {
         return server.status().getJsonArray("packages").getValuesAs(JsonObject.class).stream()
                 .filter(each -> each.getString("name").equals(name))
                 .map(each -> each.getString("state") + " on " + each.getString("node", ""))
@@ -101,7 +101,7 @@ record MarkerPackage(Path home, String name) {
                 .orElse("");
     }
 
-    void awaitState(Box server, String regex) {
+    void awaitState(LaunchedServer server, String regex) {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             String state = state(server);
             assertTrue(state.matches(regex), name + " is " + state + ", not " + regex + ", after " + calls(".*"));

@@ -43,16 +43,16 @@ class MembersIT {
     @Test
     @Tag("long")
     void staysLinearizableWhileVotersChange(@TempDir Path home) throws Exception {
-        try (Boxes cluster = Boxes.of(home, 4);
+        try (LaunchedCluster cluster = LaunchedCluster.of(home, 4);
                 var clients = new KvClients(cluster, Long.getLong("test.seed", System.nanoTime()))) {
             clients.awaitOperations(200);
             for (int round = 0; round < ROUNDS; round++) {
-                Box viewer = cluster.box(2);
-                Box leader = box(cluster, log(viewer).getString("leader"));
-                Box nonVoter = box(cluster, observer(log(viewer)));
+                LaunchedServer viewer = cluster.server(2);
+                LaunchedServer leader = server(cluster, log(viewer).getString("leader"));
+                LaunchedServer nonVoter = server(cluster, observer(log(viewer)));
                 assertSucceeded(viewer.awa("member", "add", nonVoter.name(), "--timeout", "60"));
                 clients.awaitOperations(60);
-                Box.Result removed = nonVoter.awa("member", "remove", leader.name(), "--timeout", "60");
+                LaunchedServer.Result removed = nonVoter.awa("member", "remove", leader.name(), "--timeout", "60");
                 assertSucceeded(removed);
                 assertTrue(!removed.out().contains(leader.name()), removed::toString);
                 assertEquals("removed", member(log(nonVoter), leader.name()).getString("votes"));
@@ -65,7 +65,7 @@ class MembersIT {
             }
             cluster.awaitAllOnline();
             clients.finishAndCheck("members added and removed");
-            Box.Result unknown = cluster.box(1).awa("member", "add", "nobody");
+            LaunchedServer.Result unknown = cluster.server(1).awa("member", "add", "nobody");
             assertEquals(1, unknown.code(), unknown::toString);
         }
     }
@@ -74,12 +74,12 @@ class MembersIT {
     @Test
     @Tag("long")
     void recoversFromKillDuringSnapshotInstallation(@TempDir Path home) throws Exception {
-        try (Boxes cluster = Boxes.of(home, 3)) {
-            Box late = cluster.box(3);
+        try (LaunchedCluster cluster = LaunchedCluster.of(home, 3)) {
+            LaunchedServer late = cluster.server(3);
             late.kill9();
             byte[] value = new byte[KvValue.MAX_BYTES];
             Random random = new Random(5);
-            try (Server server = cluster.box(1).connect()) {
+            try (Server server = cluster.server(1).connect()) {
                 for (int i = 0; i < 12; i++) {
                     random.nextBytes(value);
                     assertInstanceOf(
@@ -93,7 +93,7 @@ class MembersIT {
                 Instant started = Instant.now();
                 late.start();
                 await("the node installs a snapshot")
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(1))
                         .ignoreException(NoSuchFileException.class)
@@ -104,20 +104,23 @@ class MembersIT {
             late.start().awaitServing();
             cluster.awaitAllOnline();
             try (Server server = late.connect()) {
-                await("the node has the last value").atMost(Box.LONGEST).until(() -> {
-                    Reading<Optional<KvEntry>> read = server.keyValue().get("large/11", Consistency.LOCAL, TIMEOUT);
-                    return read instanceof Reading.Found<Optional<KvEntry>> found
-                            && found.value()
-                                    .filter(last -> last.value().equals(KvValue.of(value)))
-                                    .isPresent();
-                });
+                await("the node has the last value")
+                        .atMost(LaunchedServer.LONGEST)
+                        .until(() -> {
+                            Reading<Optional<KvEntry>> read =
+                                    server.keyValue().get("large/11", Consistency.LOCAL, TIMEOUT);
+                            return read instanceof Reading.Found<Optional<KvEntry>> found
+                                    && found.value()
+                                            .filter(last -> last.value().equals(KvValue.of(value)))
+                                            .isPresent();
+                        });
             }
         }
     }
 
     /** Whether the server has begun to write a snapshot since then, even if it is incomplete. */
-    private static boolean hasSnapshotSince(Instant time, Box box) throws IOException {
-        try (Stream<Path> files = Files.list(box.data().resolve("log"))) {
+    private static boolean hasSnapshotSince(Instant time, LaunchedServer node) throws IOException {
+        try (Stream<Path> files = Files.list(node.data().resolve("log"))) {
             for (Path file : files.filter(each -> each.getFileName().toString().startsWith("snapshot"))
                     .toList()) {
                 if (Files.getLastModifiedTime(file).toInstant().isAfter(time)) {
@@ -128,17 +131,17 @@ class MembersIT {
         }
     }
 
-    private static void tenPeriods(Boxes cluster) {
+    private static void tenPeriods(LaunchedCluster cluster) {
         for (int period = 0; period < 10; period++) {
-            write(cluster.box(1), period, ENTRIES);
-            Box.Result taken = cluster.box(1).awa("log", "snapshot");
+            write(cluster.server(1), period, ENTRIES);
+            LaunchedServer.Result taken = cluster.server(1).awa("log", "snapshot");
             assertTrue(taken.out().matches("snapshot at index \\d+\\n"), taken::toString);
         }
-        assertSucceeded(cluster.box(2).awa("log", "snapshot"));
+        assertSucceeded(cluster.server(2).awa("log", "snapshot"));
     }
 
-    private static void write(Box box, int period, int keys) {
-        try (Server server = box.connect()) {
+    private static void write(LaunchedServer node, int period, int keys) {
+        try (Server server = node.connect()) {
             boolean all = IntStream.range(0, keys)
                     .parallel()
                     .mapToObj(i -> server.keyValue().set("small/" + i, KvValue.of("period " + period)))
@@ -147,13 +150,13 @@ class MembersIT {
         }
     }
 
-    private static void assertSucceeded(Box.Result result) {
+    private static void assertSucceeded(LaunchedServer.Result result) {
         assertEquals(0, result.code(), result::toString);
     }
 
-    private static Box box(Boxes cluster, String name) {
-        return cluster.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private static LaunchedServer server(LaunchedCluster cluster, String name) {
+        return cluster.servers().stream()
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -173,8 +176,8 @@ class MembersIT {
                 .orElseThrow();
     }
 
-    private static JsonObject log(Box box) {
-        Box.Result result = box.awa("log", "status", "--json");
+    private static JsonObject log(LaunchedServer node) {
+        LaunchedServer.Result result = node.awa("log", "status", "--json");
         assertEquals(0, result.code(), result::toString);
         return Json.createReader(new StringReader(result.out())).readObject();
     }

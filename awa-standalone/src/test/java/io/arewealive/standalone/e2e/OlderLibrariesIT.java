@@ -88,7 +88,7 @@ class OlderLibrariesIT {
                 use);
         List<String> command =
                 Stream.concat(java, Ports.free(4).stream().map(String::valueOf)).toList();
-        Box.Result result = Launcher.run(home, LoopbackOnly.confine(command));
+        LaunchedServer.Result result = Launcher.run(home, LoopbackOnly.confine(command));
         assertEquals(0, result.code(), result::toString);
         return result.out() + result.err();
     }

@@ -162,7 +162,7 @@ class OneLeaderIT {
     static void pause(Duration time) {
         long begin = System.nanoTime();
         await().pollInterval(Duration.ofMillis(20))
-                .atMost(time.plus(Box.LONGEST))
+                .atMost(time.plus(LaunchedServer.LONGEST))
                 .until(() -> System.nanoTime() - begin >= time.toNanos());
     }
 

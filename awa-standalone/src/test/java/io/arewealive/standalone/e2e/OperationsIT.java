@@ -35,33 +35,33 @@ class OperationsIT {
 
     private static final String PASSWORD = "a password for the new user";
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @BeforeAll
     void joinWithToken(@TempDir Path home) throws IOException {
-        cluster = new Boxes(Stream.of("db-1", "db-2", "db-3")
-                .map(name -> new Box(home, name).withoutDatabase())
+        cluster = new LaunchedCluster(Stream.of("db-1", "db-2", "db-3")
+                .map(name -> new LaunchedServer(home, name).withoutDatabase())
                 .toList());
-        succeed(cluster.box(1), "init", "--name", "db-1", "--host", "127.0.0.1");
-        Files.writeString(cluster.box(1).directory().resolve("cluster.extra"), "added by the operator");
-        append(cluster.box(1), "cluster.properties", "awa.backup.directory=backups");
-        cluster.box(1).start("--first").awaitServing();
+        succeed(cluster.server(1), "init", "--name", "db-1", "--host", "127.0.0.1");
+        Files.writeString(cluster.server(1).directory().resolve("cluster.extra"), "added by the operator");
+        append(cluster.server(1), "cluster.properties", "awa.backup.directory=backups");
+        cluster.server(1).start("--first").awaitServing();
         List<String> pasted = succeed(
-                        cluster.box(2),
+                        cluster.server(2),
                         "join-token",
                         "create",
                         "--data",
-                        cluster.box(1).data().toString())
+                        cluster.server(1).data().toString())
                 .lines()
                 .skip(1)
                 .flatMap(line -> Stream.of(line.strip().split(" ", -1)))
                 .toList();
-        for (Box box : cluster.boxes().subList(1, 3)) {
+        for (LaunchedServer node : cluster.servers().subList(1, 3)) {
             succeed(
-                    box,
-                    Stream.concat(pasted.stream().skip(1), Stream.of("--name", box.name(), "--host", "127.0.0.1"))
+                    node,
+                    Stream.concat(pasted.stream().skip(1), Stream.of("--name", node.name(), "--host", "127.0.0.1"))
                             .toArray(String[]::new));
-            box.start();
+            node.start();
         }
         cluster.awaitAllOnline();
     }
@@ -73,7 +73,7 @@ class OperationsIT {
 
     @Test
     void joinFetchesAllFilesOfTheCluster() throws IOException {
-        Path extra = cluster.box(3).directory().resolve("cluster.extra");
+        Path extra = cluster.server(3).directory().resolve("cluster.extra");
 
         assertEquals("added by the operator", Files.readString(extra));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(extra)));
@@ -81,36 +81,36 @@ class OperationsIT {
 
     @Test
     void renewsKeysOnAllNodesOrOnNone() throws Exception {
-        ClusterStatus before = status(cluster.box(2));
-        List<KeyStatus> old = keys(cluster.box(1));
-        succeed(cluster.box(1), "init", "--renew"); // like a renewal that was interrupted in its first stage
+        ClusterStatus before = status(cluster.server(2));
+        List<KeyStatus> old = keys(cluster.server(1));
+        succeed(cluster.server(1), "init", "--renew"); // like a renewal that was interrupted in its first stage
 
-        assertTrue(succeed(cluster.box(1), "keys", "renew").contains("all 3 nodes use a new key"));
+        assertTrue(succeed(cluster.server(1), "keys", "renew").contains("all 3 nodes use a new key"));
 
-        List<KeyStatus> renewed = keys(cluster.box(1));
+        List<KeyStatus> renewed = keys(cluster.server(1));
         assertEquals(1, renewed.size());
         assertTrue(renewed.get(0).begins().isAfter(old.get(0).begins()));
-        assertEquals(List.of(renewed, renewed), List.of(keys(cluster.box(2)), keys(cluster.box(3))));
-        succeed(cluster.box(2), "kv", "set", "after-renewal", "yes", "--timeout", "60");
-        assertEquals(before.voters(), status(cluster.box(2)).voters());
+        assertEquals(List.of(renewed, renewed), List.of(keys(cluster.server(2)), keys(cluster.server(3))));
+        succeed(cluster.server(2), "kv", "set", "after-renewal", "yes", "--timeout", "60");
+        assertEquals(before.voters(), status(cluster.server(2)).voters());
 
-        cluster.box(3).stop();
-        await("db-3 has left").atMost(Box.LONGEST).untilAsserted(() -> {
-            Box.Result refused = cluster.box(2).awa("keys", "renew");
+        cluster.server(3).stop();
+        await("db-3 has left").atMost(LaunchedServer.LONGEST).untilAsserted(() -> {
+            LaunchedServer.Result refused = cluster.server(2).awa("keys", "renew");
             assertTrue(refused.code() == 1 && refused.err().contains("db-3: it is not online"), refused::toString);
         });
-        assertEquals(renewed, keys(cluster.box(1)));
+        assertEquals(renewed, keys(cluster.server(1)));
         cluster.restore();
     }
 
     @Test
     void appliesSharedSettingsWithoutRestartAndStoresPasswordsEncrypted() throws Exception {
         try (var receiver = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                Server server = cluster.box(1).connect()) {
-            receiver.setSoTimeout((int) Box.LONGEST.toMillis());
+                Server server = cluster.server(1).connect()) {
+            receiver.setSoTimeout((int) LaunchedServer.LONGEST.toMillis());
             assertEquals(
                     64,
-                    cluster.box(1)
+                    cluster.server(1)
                             .awa("config", "set", "awa.snmp.trap.nms.community", PASSWORD)
                             .code());
             set(server, "awa.snmp.trap.nms.community", PASSWORD);
@@ -118,12 +118,14 @@ class OperationsIT {
             set(server, "awa.snmp.trap.nms.inform", "false");
             set(server, "awa.snmp.enabled", "true");
             await("each node reports the incomplete receiver")
-                    .atMost(Box.LONGEST)
+                    .atMost(LaunchedServer.LONGEST)
                     .until(() -> allReport("awa.snmp.trap.nms.target", true));
 
             set(server, "awa.snmp.trap.nms.target", "127.0.0.1:" + receiver.getLocalPort());
-            await("the settings are in effect").atMost(Box.LONGEST).until(() -> allReport("not in effect", false));
-            cluster.box(3).stop();
+            await("the settings are in effect")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> allReport("not in effect", false));
+            cluster.server(3).stop();
 
             var trap = new DatagramPacket(new byte[8_192], 8_192);
             receiver.receive(trap);
@@ -131,58 +133,63 @@ class OperationsIT {
             cluster.restore();
             set(server, "awa.snmp.enabled", "");
         }
-        try (Stream<Path> files = Files.walk(cluster.box(2).data().resolve("log"))) {
+        try (Stream<Path> files = Files.walk(cluster.server(2).data().resolve("log"))) {
             String log = files.filter(Files::isRegularFile)
                     .map(OperationsIT::content)
                     .collect(Collectors.joining());
             assertTrue(log.contains("awa.snmp.trap.nms.community"));
-            assertFalse((log + cluster.box(2).log() + succeed(cluster.box(2), "config", "show")).contains(PASSWORD));
+            assertFalse(
+                    (log + cluster.server(2).log() + succeed(cluster.server(2), "config", "show")).contains(PASSWORD));
         }
     }
 
     @Test
     void writesScheduledBackupsThatCanBeRestoredAndReportsFailures() throws Exception {
-        Box box = cluster.box(2);
-        var backups = new BackupDirectory(box.directory().resolve("backups"));
-        await("the first backup").atMost(Box.LONGEST).until(() -> backups.list().size() == 1);
+        LaunchedServer node = cluster.server(2);
+        var backups = new BackupDirectory(node.directory().resolve("backups"));
+        await("the first backup")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> backups.list().size() == 1);
         Path first = backups.list().get(0).file();
-        succeed(box, "config", "set", "awa.backup.keep", "2");
-        succeed(box, "config", "set", "awa.backup.interval", "1s");
-        await("the oldest backup is deleted").atMost(Box.LONGEST).until(() -> !Files.exists(first));
+        succeed(node, "config", "set", "awa.backup.keep", "2");
+        succeed(node, "config", "set", "awa.backup.interval", "1s");
+        await("the oldest backup is deleted").atMost(LaunchedServer.LONGEST).until(() -> !Files.exists(first));
 
-        Path away = Files.move(backups.path(), box.directory().resolve("away"));
-        await("a file is in the way").atMost(Box.LONGEST).until(() -> {
+        Path away = Files.move(backups.path(), node.directory().resolve("away"));
+        await("a file is in the way").atMost(LaunchedServer.LONGEST).until(() -> {
             if (Files.isDirectory(backups.path())) { // the server has created it again
                 Files.move(
                         backups.path(),
-                        Files.createTempDirectory(box.directory(), "again").resolve("backups"));
+                        Files.createTempDirectory(node.directory(), "again").resolve("backups"));
             }
             return Files.exists(backups.path()) || backups.path().toFile().createNewFile();
         });
-        await("the failure is reported").atMost(Box.LONGEST).until(() -> reports(box, "the scheduled backup"));
-        succeed(box, "config", "set", "awa.backup.interval", "");
+        await("the failure is reported")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> reports(node, "the scheduled backup"));
+        succeed(node, "config", "set", "awa.backup.interval", "");
         Files.delete(backups.path());
         Files.move(away, backups.path());
 
-        assertTrue(succeed(box, "restore", "--verify").contains("can be restored"));
+        assertTrue(succeed(node, "restore", "--verify").contains("can be restored"));
         Path damaged = Files.writeString(
-                box.directory().resolve("damaged"),
+                node.directory().resolve("damaged"),
                 content(backups.list().get(0).file()) + "x",
                 StandardCharsets.ISO_8859_1);
-        assertEquals(65, box.awa("restore", "--verify", damaged.toString()).code());
+        assertEquals(65, node.awa("restore", "--verify", damaged.toString()).code());
     }
 
     private boolean allReport(String text, boolean expected) {
-        return cluster.boxes().stream().allMatch(box -> reports(box, text) == expected);
+        return cluster.servers().stream().allMatch(node -> reports(node, text) == expected);
     }
 
-    private static boolean reports(Box box, String text) {
-        return status(box).problems().stream()
+    private static boolean reports(LaunchedServer node, String text) {
+        return status(node).problems().stream()
                 .anyMatch(problem -> problem.message().contains(text));
     }
 
-    private static ClusterStatus status(Box box) {
-        try (Server server = box.connect()) {
+    private static ClusterStatus status(LaunchedServer node) {
+        try (Server server = node.connect()) {
             return server.status();
         }
     }
@@ -193,14 +200,14 @@ class OperationsIT {
                 .orElseThrow();
     }
 
-    private static List<KeyStatus> keys(Box box) {
+    private static List<KeyStatus> keys(LaunchedServer node) {
         return KeyStatus.read(
-                box.directory().resolve("cluster.p12"),
-                content(box.directory().resolve("cluster.password")).strip());
+                node.directory().resolve("cluster.p12"),
+                content(node.directory().resolve("cluster.password")).strip());
     }
 
-    private static void append(Box box, String file, String line) throws IOException {
-        Files.writeString(box.directory().resolve(file), line + "\n", StandardOpenOption.APPEND);
+    private static void append(LaunchedServer node, String file, String line) throws IOException {
+        Files.writeString(node.directory().resolve(file), line + "\n", StandardOpenOption.APPEND);
     }
 
     private static String content(Path file) {
@@ -211,8 +218,8 @@ class OperationsIT {
         }
     }
 
-    private static String succeed(Box box, String... arguments) {
-        Box.Result result = box.awa(arguments);
+    private static String succeed(LaunchedServer node, String... arguments) {
+        LaunchedServer.Result result = node.awa(arguments);
         assertEquals(0, result.code(), result::toString);
         return result.out();
     }

@@ -29,71 +29,73 @@ class OtherUsersIT {
         assumeTrue(as(home, SERVICE, "true").code() == 0, "runuser and the user " + SERVICE + " are needed");
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
         assumeTrue(as(home, SERVICE, awa("--version")).code() == 0, SERVICE + " cannot reach the program");
-        try (Box box = new Box(home, "db-1")) {
-            giveToService(Files.createDirectory(box.data()));
-            startAsService(box, "--first");
+        try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
+            giveToService(Files.createDirectory(server.data()));
+            startAsService(server, "--first");
 
-            assertTrue(new JmxServers("").here().contains(box.data()));
-            assertEquals(0, box.runInOwnProcess("kv", "set", "a", "b").code());
-            assertOtherUserIsRejected(box);
-            assertGroupMayOnlyRead(box);
+            assertTrue(new JmxServers("").here().contains(server.data()));
+            assertEquals(0, server.runInOwnProcess("kv", "set", "a", "b").code());
+            assertOtherUserIsRejected(server);
+            assertGroupMayOnlyRead(server);
 
-            assertEquals(0, box.stop());
-            Box.Result recovered = box.runInOwnProcess("recover", "--force");
+            assertEquals(0, server.stop());
+            LaunchedServer.Result recovered = server.runInOwnProcess("recover", "--force");
             assertEquals(0, recovered.code(), recovered::toString);
-            box.start().awaitServing(); // as root, by mistake
+            server.start().awaitServing(); // as root, by mistake
             assertEquals(
-                    "b\n", as(box.directory(), SERVICE, awa("kv", "get", "a")).out());
-            box.kill9();
-            startAsService(box);
-            assertEquals("b\n", box.runInOwnProcess("kv", "get", "a").out());
+                    "b\n",
+                    as(server.directory(), SERVICE, awa("kv", "get", "a")).out());
+            server.kill9();
+            startAsService(server);
+            assertEquals("b\n", server.runInOwnProcess("kv", "get", "a").out());
 
-            assertRootChecksPermissionsOfService(box);
+            assertRootChecksPermissionsOfService(server);
         }
     }
 
-    private static void assertOtherUserIsRejected(Box box) {
-        Box.Result status = as(box.directory(), OTHER_USER, awa("status"));
+    private static void assertOtherUserIsRejected(LaunchedServer server) {
+        LaunchedServer.Result status = as(server.directory(), OTHER_USER, awa("status"));
         assertEquals(3, status.code(), status::toString);
         assertEquals("", status.out());
         assertEquals(
-                "awa: user nobody may not access the server of " + box.data()
+                "awa: user nobody may not access the server of " + server.data()
                         + ": only user daemon and root may, and group daemon has read access; put sudo -u daemon before the command\n",
                 status.err());
-        assertEquals(77, as(box.directory(), OTHER_USER, awa("kv", "get", "a")).code());
+        assertEquals(
+                77, as(server.directory(), OTHER_USER, awa("kv", "get", "a")).code());
     }
 
-    private static void assertGroupMayOnlyRead(Box box) {
+    private static void assertGroupMayOnlyRead(LaunchedServer server) {
         List<String> words = new ArrayList<>(List.of("runuser", "-u", OTHER_USER, "-g", SERVICE, "--"));
         words.addAll(Launcher.command("kv", "set", "a", "c"));
-        Box.Result write = Launcher.run(box.directory(), words);
+        LaunchedServer.Result write = Launcher.run(server.directory(), words);
         assertEquals(77, write.code(), write::toString);
         assertEquals(
                 "awa: user nobody has only read access to this server; run awa kv set as root or as the server's user\n",
                 write.err());
     }
 
-    private static void assertRootChecksPermissionsOfService(Box box) throws IOException {
-        Path secret = Files.writeString(box.directory().resolve("secret"), "a long password");
+    private static void assertRootChecksPermissionsOfService(LaunchedServer server) throws IOException {
+        Path secret = Files.writeString(server.directory().resolve("secret"), "a long password");
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
-        Files.writeString(box.directory().resolve("awa.properties"), "awa.snmp.v2c.community=${file:secret}\n");
+        Files.writeString(server.directory().resolve("awa.properties"), "awa.snmp.v2c.community=${file:secret}\n");
 
-        Box.Result unreadable = box.runInOwnProcess("config", "check");
+        LaunchedServer.Result unreadable = server.runInOwnProcess("config", "check");
         assertEquals(78, unreadable.code(), unreadable::toString);
         assertTrue(unreadable.err().contains("user daemon is not allowed to read"), unreadable::toString);
 
         giveToService(secret);
-        Box.Result readable = box.runInOwnProcess("config", "check");
+        LaunchedServer.Result readable = server.runInOwnProcess("config", "check");
         assertEquals(0, readable.code(), readable::toString);
         assertFalse(readable.err().contains("wrong"), readable::toString);
-        Box.Result otherUser = as(box.directory(), OTHER_USER, awa("config", "check"));
+        LaunchedServer.Result otherUser = as(server.directory(), OTHER_USER, awa("config", "check"));
         assertTrue(
                 otherUser.err().contains("is not allowed to read; run this as the user of the server"),
                 otherUser::toString);
     }
 
-    private static void startAsService(Box box, String... options) {
-        box.startBy(List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups"), options)
+    private static void startAsService(LaunchedServer server, String... options) {
+        server.startBy(List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups"), options)
                 .awaitServing();
     }
 
@@ -108,7 +110,7 @@ class OtherUsersIT {
         return Launcher.command(arguments).toArray(String[]::new);
     }
 
-    private static Box.Result as(Path directory, String user, String... command) {
+    private static LaunchedServer.Result as(Path directory, String user, String... command) {
         List<String> words = new ArrayList<>(List.of("runuser", "-u", user, "--"));
         words.addAll(List.of(command));
         return Launcher.run(directory, words);

@@ -115,7 +115,7 @@ class OverlappingInstancesIT {
             previous.close();
 
             eventually().untilAsserted(() -> {
-                Box.Result check = check(DEFAULT_PORT);
+                LaunchedServer.Result check = check(DEFAULT_PORT);
                 assertTrue(check.code() == 0 && check.out().contains("(seen by " + name + ")"), check::toString);
             });
             eventually().until(() -> statusDocument().contains("\"viewer\":\"" + name + "\""));
@@ -157,7 +157,7 @@ class OverlappingInstancesIT {
     void agentSendsNotificationsWhileItWaitsForItsPort() throws Exception {
         try (var taken = otherProgram();
                 var receiver = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            receiver.setSoTimeout((int) Box.LONGEST.toMillis());
+            receiver.setSoTimeout((int) LaunchedServer.LONGEST.toMillis());
             joined(withAgent("web-1", "1161")
                     .set("awa.snmp.trap.nms.target", "127.0.0.1:" + receiver.getLocalPort())
                     .set("awa.snmp.trap.nms.version", "v2c")
@@ -192,7 +192,7 @@ class OverlappingInstancesIT {
         Awa previous = joined(instance("web-1").database(database));
         Map.of("awa.snmp.bind", host, "awa.snmp.port", "1161", "awa.snmp.enabled", "true")
                 .forEach((key, value) -> assertTrue(previous.settings()
-                        .set(new CommandId(UUID.randomUUID()), key, value, Box.LONGEST)
+                        .set(new CommandId(UUID.randomUUID()), key, value, LaunchedServer.LONGEST)
                         .isDone()));
         awaitViewer(DEFAULT_PORT, "web-1");
         Awa next = joined(instance("web-2").database(database));
@@ -297,7 +297,7 @@ class OverlappingInstancesIT {
     private Awa joined(AwaBuilder builder) throws InterruptedException {
         Awa awa = builder.start();
         started.add(awa);
-        assertTrue(awa.awaitJoined(Box.LONGEST));
+        assertTrue(awa.awaitJoined(LaunchedServer.LONGEST));
         return awa;
     }
 
@@ -335,12 +335,12 @@ class OverlappingInstancesIT {
 
     private void awaitViewer(int port, String name) {
         eventually().untilAsserted(() -> {
-            Box.Result check = check(port);
+            LaunchedServer.Result check = check(port);
             assertTrue(check.out().contains("(seen by " + name + ")"), check::toString);
         });
     }
 
-    private Box.Result check(int port) {
+    private LaunchedServer.Result check(int port) {
         return Launcher.run(home, List.of(PLUGIN.toString(), "-H", host + ":" + port, "-C", "look"));
     }
 
@@ -357,6 +357,6 @@ class OverlappingInstancesIT {
     }
 
     private static ConditionFactory eventually() {
-        return await().atMost(Box.LONGEST).ignoreExceptions();
+        return await().atMost(LaunchedServer.LONGEST).ignoreExceptions();
     }
 }

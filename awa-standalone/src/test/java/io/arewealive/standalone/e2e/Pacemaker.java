@@ -32,7 +32,7 @@ record Pacemaker(SharedDiskHosts hosts) {
     }
 
     void awaitIdle(int host) {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> hosts.run(host, "crm_mon -1 2>&1 || true"), text -> text.contains("Online: [ n1 n2 n3 ]"));
         hosts.run(host, "crm_resource --wait");

@@ -98,7 +98,7 @@ class PackageCutsIT {
                 db.setBehavior("well");
                 if (fault == Fault.ISOLATE_ALL) {
                     await("the package is stopped without a quorum")
-                            .atMost(Box.LONGEST)
+                            .atMost(LaunchedServer.LONGEST)
                             .until(() -> db.runningNode().isEmpty());
                 }
                 repair(holder, network, service);

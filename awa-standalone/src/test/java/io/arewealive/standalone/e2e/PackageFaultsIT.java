@@ -56,7 +56,7 @@ class PackageFaultsIT {
     @Test
     @Tag("long")
     void neverRunsTwiceWhenShellIsKilledAndServerHangs() throws Exception {
-        try (Boxes servers = start()) {
+        try (LaunchedCluster servers = start()) {
             injectFault(servers, Fault.KILL_SHELL, "forks-away");
             injectFault(servers, Fault.SUSPEND_4, "ignores-term");
         }
@@ -65,7 +65,7 @@ class PackageFaultsIT {
     @Test
     @Tag("long")
     void neverRunsTwiceThroughManyFaults() throws Exception {
-        try (Boxes servers = start()) {
+        try (LaunchedCluster servers = start()) {
             long end = System.nanoTime() + LONGEST.toNanos();
             for (int fault = 1; fault <= FAULTS && System.nanoTime() - end < 0; fault++) {
                 Fault kind = Fault.values()[random.nextInt(Fault.values().length)];
@@ -84,28 +84,29 @@ class PackageFaultsIT {
         db.killPrograms();
     }
 
-    private Boxes start() throws IOException {
+    private LaunchedCluster start() throws IOException {
         db = new LockedPackage(home);
         Path script = db.write();
-        Boxes servers = Boxes.ofGroups(home, 3, box -> configurePackages(box, script.getParent()));
-        Box.Result made = servers.box(1).awa("package", "init", script.toString());
+        LaunchedCluster servers =
+                LaunchedCluster.ofGroups(home, 3, node -> configurePackages(node, script.getParent()));
+        LaunchedServer.Result made = servers.server(1).awa("package", "init", script.toString());
         assertEquals(0, made.code(), made::toString);
         awaitRunning(servers);
         return servers;
     }
 
-    private static void configurePackages(Box box, Path scripts) {
+    private static void configurePackages(LaunchedServer node, Path scripts) {
         try {
             Files.writeString(
-                    box.withoutDatabase().directory().resolve("awa.properties"), "awa.packages=" + scripts + "\n");
+                    node.withoutDatabase().directory().resolve("awa.properties"), "awa.packages=" + scripts + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Injects the fault, lets the package show the given behavior for a while, and waits until the cluster has recovered. */
-    private void injectFault(Boxes servers, Fault kind, String behavior) throws Exception {
-        Box holder = awaitRunning(servers);
+    private void injectFault(LaunchedCluster servers, Fault kind, String behavior) throws Exception {
+        LaunchedServer holder = awaitRunning(servers);
         db.setBehavior(behavior);
         switch (kind) {
             case KILL -> holder.kill9();
@@ -117,7 +118,7 @@ class PackageFaultsIT {
             case SUSPEND_15 -> suspend(holder, 15);
             case SUSPEND_60 -> suspend(holder, 60);
             case MOVE -> {
-                Box other = servers.boxes().stream()
+                LaunchedServer other = servers.servers().stream()
                         .filter(each -> each != holder)
                         .findFirst()
                         .orElseThrow();
@@ -127,16 +128,16 @@ class PackageFaultsIT {
         }
         OneLeaderIT.pause(Duration.ofMillis(random.nextInt(4_000)));
         db.setBehavior("well");
-        servers.boxes().stream().filter(box -> !box.isRunning()).forEach(Box::startAsGroup);
+        servers.servers().stream().filter(node -> !node.isRunning()).forEach(LaunchedServer::startAsGroup);
         servers.awaitAllOnline();
         awaitRunning(servers);
         db.assertNeverRanTwice("seed " + seed);
     }
 
-    private static void suspend(Box box, int seconds) throws Exception {
-        box.signal("STOP");
+    private static void suspend(LaunchedServer node, int seconds) throws Exception {
+        node.signal("STOP");
         OneLeaderIT.pause(Duration.ofSeconds(seconds));
-        box.signal("CONT");
+        node.signal("CONT");
     }
 
     private static void kill(String pid) {
@@ -144,26 +145,26 @@ class PackageFaultsIT {
     }
 
     /** Waits until all servers are up and agree on the one that runs the package, and returns that one. */
-    private static Box awaitRunning(Boxes servers) {
+    private static LaunchedServer awaitRunning(LaunchedCluster servers) {
         return await("the package runs")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptions()
                 .until(
                         () -> {
-                            List<String> holders = servers.boxes().stream()
+                            List<String> holders = servers.servers().stream()
                                     .map(PackageFaultsIT::holder)
                                     .distinct()
                                     .toList();
-                            return servers.boxes().stream()
-                                    .filter(box -> holders.equals(List.of(box.name())))
+                            return servers.servers().stream()
+                                    .filter(node -> holders.equals(List.of(node.name())))
                                     .findFirst()
                                     .orElse(null);
                         },
                         Objects::nonNull);
     }
 
-    private static String holder(Box server) {
+    private static String holder(LaunchedServer server) {
         return server.status().getJsonArray("packages").getValuesAs(JsonObject.class).stream()
                 .filter(each -> each.getString("state").equals("running"))
                 .filter(each -> each.getJsonArray("candidates").size() == 3)

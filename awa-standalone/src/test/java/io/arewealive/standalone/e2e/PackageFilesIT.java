@@ -36,11 +36,12 @@ class PackageFilesIT {
 
     @Test
     void runsWithWarningsOrNamesTheCause() throws IOException {
-        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
-            Box first = servers.box(1);
-            Box second = servers.box(2);
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 2, PackageFilesIT::configure)) {
+            LaunchedServer first = servers.server(1);
+            LaunchedServer second = servers.server(2);
             write(second, "start = true\n");
-            Box.Result created = first.awa("package", "init", write(first, FILE).toString());
+            LaunchedServer.Result created =
+                    first.awa("package", "init", write(first, FILE).toString());
             assertEquals(0, created.code(), created::toString);
             assertTrue(created.err().contains("stop_timeout=2 applies"), created::toString);
             awaitText(() -> first.awa("package", "status").out(), "running");
@@ -49,14 +50,14 @@ class PackageFilesIT {
             String cause = "db-2 does not start it: " + second.directory();
             awaitText(() -> first.awa("status").out(), cause);
             awaitText(() -> second.awa("status").out(), cause);
-            Box.Result refused = second.awa("config", "check");
+            LaunchedServer.Result refused = second.awa("config", "check");
             assertEquals(78, refused.code(), refused::toString);
             assertTrue(refused.err().contains("web.properties does not contain stop="), refused::toString);
 
             write(second, FILE.replace("touch on", "touch \\\"" + second.directory() + "/on\\\""));
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertFalse(first.awa("status").out().contains("does not start it")));
-            Box.Result checked = second.awa("config", "check");
+            LaunchedServer.Result checked = second.awa("config", "check");
             assertEquals(0, checked.code(), checked::toString);
             assertTrue(checked.err().contains(BACKSLASH), checked::toString);
             awaitText(() -> second.awa("doctor").out(), BACKSLASH);
@@ -68,15 +69,15 @@ class PackageFilesIT {
 
     @Test
     void cancelledMoveRestoresTheBindingAndTheBan() throws IOException {
-        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
-            Box first = servers.box(1);
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 2, PackageFilesIT::configure)) {
+            LaunchedServer first = servers.server(1);
             Path file = write(first, FILE + "start_timeout = 2\n");
             assertEquals(0, first.awa("package", "init", file.toString()).code());
             awaitText(() -> first.awa("package", "status").out(), "running");
             assertEquals(0, first.awa("package", "move", "web", "db-1").code());
             assertEquals(0, first.awa("package", "ban", "web", "db-2").code());
 
-            Box.Result moved = first.awa("package", "move", "web", "db-2", "--once");
+            LaunchedServer.Result moved = first.awa("package", "move", "web", "db-2", "--once");
 
             assertTrue(moved.err().contains("the move is canceled"), moved::toString);
             String desired = first.awa("kv", "get", "awa/package/web/wish").out();
@@ -86,8 +87,8 @@ class PackageFilesIT {
 
     @Test
     void moveThatALaterOneReplacesEndsAndUndoesNothing() throws Exception {
-        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
-            Box first = servers.box(1);
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 2, PackageFilesIT::configure)) {
+            LaunchedServer first = servers.server(1);
             assertEquals(
                     0,
                     first.awa(
@@ -102,7 +103,7 @@ class PackageFilesIT {
 
             assertEquals(0, first.awa("package", "move", "web", "db-1").code());
 
-            Box.Result replaced = waiting.get();
+            LaunchedServer.Result replaced = waiting.get();
             assertTrue(replaced.err().contains("a later command has bound it to db-1"), replaced::toString);
             assertTrue(first.awa("kv", "get", "awa/package/web/wish").out().contains("\"move\":\"db-1\""));
         }
@@ -111,9 +112,9 @@ class PackageFilesIT {
     @Test
     void warnsOfFilesThatDifferInTheirResources() throws IOException {
         MarkerAgent agent = MarkerAgent.in(home);
-        try (Boxes servers = Boxes.of(home, 2, PackageFilesIT::configure)) {
-            Box first = servers.box(1);
-            write(servers.box(2), agent.resources("disk"));
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 2, PackageFilesIT::configure)) {
+            LaunchedServer first = servers.server(1);
+            write(servers.server(2), agent.resources("disk"));
             assertEquals(
                     0,
                     first.awa(
@@ -123,7 +124,7 @@ class PackageFilesIT {
                             .code());
             awaitText(() -> first.awa("doctor").out(), "its files define different resources");
 
-            write(servers.box(2), agent.resources("disk", "db port=1"));
+            write(servers.server(2), agent.resources("disk", "db port=1"));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> !first.awa("status").out().contains("its files define different"));
         }
@@ -131,15 +132,15 @@ class PackageFilesIT {
 
     @Test
     void namesMistakesBeforeTheyMatter() throws IOException {
-        try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
-            Box server = servers.box(1);
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 1, PackageFilesIT::configure)) {
+            LaunchedServer server = servers.server(1);
             write(server, "start = true\nstop = true\nstatus = true\nressource_2 = systemd:db\n");
             Path script = Files.writeString(
                     server.directory().resolve("packages/feed"),
                     "#!/bin/sh\ncase $1 in start) touch on ;; stop) rm -f on ;; status) test -e on ;; *) exit 2 ;; esac\n");
             assertTrue(script.toFile().setExecutable(true));
 
-            Box.Result checked = server.awa("config", "check");
+            LaunchedServer.Result checked = server.awa("config", "check");
             String findings = server.awa("doctor").out();
             assertEquals(0, checked.code(), checked::toString);
             for (String hint : List.of("fence) exit 0 ;;", "ressource_2=, which is not", "test -e /run/awa/web")) {
@@ -153,8 +154,9 @@ class PackageFilesIT {
 
     @Test
     void packageContinuesWhileADeploymentReplacesItsScript() throws IOException {
-        try (Boxes servers = Boxes.of(home, 1, box -> MarkerPackage.configure(box, home, "awa.lease=30s\n"))) {
-            Box server = servers.box(1);
+        try (LaunchedCluster servers =
+                LaunchedCluster.of(home, 1, node -> MarkerPackage.configure(node, home, "awa.lease=30s\n"))) {
+            LaunchedServer server = servers.server(1);
             var feed = new MarkerPackage(home, "feed");
             Path script = Path.of(feed.write("status_interval=1"));
             assertEquals(0, server.awa("package", "init", script.toString()).code());
@@ -171,9 +173,9 @@ class PackageFilesIT {
 
     @Test
     void warnsThatNewAddressesApplyFromTheNextStart() throws IOException {
-        try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
-            List<Box.Result> results = Stream.of("192.0.2.1", "192.0.2.1", "192.0.2.2", "nonsense")
-                    .map(address -> servers.box(1).awa("package", "address", "vip", address))
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 1, PackageFilesIT::configure)) {
+            List<LaunchedServer.Result> results = Stream.of("192.0.2.1", "192.0.2.1", "192.0.2.2", "nonsense")
+                    .map(address -> servers.server(1).awa("package", "address", "vip", address))
                     .toList();
 
             assertEquals(
@@ -181,40 +183,40 @@ class PackageFilesIT {
                     results.stream()
                             .map(each -> each.err().contains("when the package restarts"))
                             .toList());
-            Box.Result ofNewPackage = servers.box(1).awa("package", "address", "other", "nonsense");
+            LaunchedServer.Result ofNewPackage = servers.server(1).awa("package", "address", "other", "nonsense");
             assertEquals(ofNewPackage.code(), results.get(3).code());
         }
     }
 
     @Test
     void packageThatIsRestrictedToANodeFollowsItsRename() throws IOException {
-        try (Boxes servers = Boxes.of(home, 1, PackageFilesIT::configure)) {
-            Box server = servers.box(1);
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 1, PackageFilesIT::configure)) {
+            LaunchedServer server = servers.server(1);
             assertEquals(
                     0,
                     server.awa("package", "address", "vip", "192.0.2.1", "--nodes", "db-1")
                             .code());
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> server.awa("kv", "get", "awa/package/vip/nodes")
                             .out()
                             .contains("db-1"));
 
-            Box.Result renamed = server.awa("node", "update", "db-1", "--name", "web-1");
+            LaunchedServer.Result renamed = server.awa("node", "update", "db-1", "--name", "web-1");
 
             assertEquals(0, renamed.code(), renamed::toString);
             assertFalse(renamed.err().contains("package vip"), renamed::toString);
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> server.awa("kv", "get", "awa/package/vip/plan")
                             .out()
                             .contains("\"nodes\":[\"web-1\"]"));
         }
     }
 
-    private static void configure(Box server) {
+    private static void configure(LaunchedServer server) {
         MarkerPackage.configure(server, server.directory(), "");
     }
 
-    private static Path write(Box server, String text) throws IOException {
+    private static Path write(LaunchedServer server, String text) throws IOException {
         return Files.write(server.directory().resolve("packages/web.properties"), text.getBytes(ISO_8859_1));
     }
 

@@ -65,15 +65,16 @@ class PackageKillIT {
     @TempDir
     private static Path home;
 
-    private static Boxes servers;
+    private static LaunchedCluster servers;
 
     @BeforeAll
     static void start() throws IOException {
         Path scripts = Files.createDirectories(home.resolve("packages"));
         Path script = Files.writeString(scripts.resolve("web"), TEMPLATE.replace("DIRECTORY", home.toString()));
         assertTrue(script.toFile().setExecutable(true));
-        servers = Boxes.of(home, 3, box -> configurePackages(box, scripts));
-        assertEquals(0, servers.box(1).awa("package", "init", script.toString()).code());
+        servers = LaunchedCluster.of(home, 3, host -> configurePackages(host, scripts));
+        assertEquals(
+                0, servers.server(1).awa("package", "init", script.toString()).code());
     }
 
     @AfterAll
@@ -90,14 +91,14 @@ class PackageKillIT {
     @Tag("R16")
     @Tag("R19")
     void stopsPackageAndFailsOverWhenServerIsKilled() throws Exception {
-        String node = awaitRunning(servers.box(1), "");
+        String node = awaitRunning(servers.server(1), "");
         assertEquals(List.of("web.started." + node), markers());
 
-        int before = packageEvents(servers.box(1)).size();
-        box(node).kill9();
+        int before = packageEvents(servers.server(1)).size();
+        server(node).kill9();
 
-        Box survivor = servers.boxes().stream()
-                .filter(box -> !box.name().equals(node))
+        LaunchedServer survivor = servers.servers().stream()
+                .filter(host -> !host.name().equals(node))
                 .findFirst()
                 .orElseThrow();
         String next = awaitRunning(survivor, node);
@@ -106,7 +107,7 @@ class PackageKillIT {
         assertTrue(survivor.awa("package", "explain", "web").out().contains(node + " held it: its process ended"));
 
         assertEquals(0, survivor.awa("package", "stop", "web").code());
-        await().atMost(Box.LONGEST).until(() -> markers().isEmpty());
+        await().atMost(LaunchedServer.LONGEST).until(() -> markers().isEmpty());
         assertEachStepReportedOnce(survivor, before, node, next);
         assertEquals(0, survivor.awa("package", "run", "web").code());
     }
@@ -114,14 +115,14 @@ class PackageKillIT {
     @Test
     @Tag("R15")
     void movesPackageBeforeServerShutdownEnds() throws Exception {
-        String node = awaitRunning(servers.box(1), "");
+        String node = awaitRunning(servers.server(1), "");
 
-        assertEquals(0, box(node).stop());
+        assertEquals(0, server(node).stop());
 
         List<String> remaining = markers();
         assertEquals(1, remaining.size(), remaining::toString);
         assertNotEquals("web.started." + node, remaining.get(0));
-        assertTrue(box(node).log().contains("hands over web first"), box(node)::log);
+        assertTrue(server(node).log().contains("hands over web first"), server(node)::log);
     }
 
     /** The stop command forgets the process, so only its mark lets the third server process end it. */
@@ -134,8 +135,9 @@ class PackageKillIT {
                 stop = rm -f HOME/kept.$AWA_NODE
                 status = test -e HOME/kept.$AWA_NODE
                 """.replace("HOME", home.toString()));
-        assertEquals(0, servers.box(1).awa("package", "init", file.toString()).code());
-        Box holder = box(awaitRunning(servers.box(1), "kept", ""));
+        assertEquals(
+                0, servers.server(1).awa("package", "init", file.toString()).code());
+        LaunchedServer holder = server(awaitRunning(servers.server(1), "kept", ""));
         Path program = Path.of(
                 "/proc", Files.readString(home.resolve("kept." + holder.name())).strip(), "exe");
         assertEquals(
@@ -144,7 +146,7 @@ class PackageKillIT {
         for (int round = 0; round < 2; round++) {
             assertEquals(0, holder.stop());
             servers.restore();
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> !holder.awa("package", "explain", "kept").out().contains("has not adopted"));
             assertTrue(Files.exists(program), holder::log);
         }
@@ -161,41 +163,42 @@ class PackageKillIT {
         Path mounted = home.resolve("mounted");
         Path script = Files.writeString(home.resolve("packages/disk"), DISK.replace("MOUNTED", mounted.toString()));
         assertTrue(script.toFile().setExecutable(true));
-        assertEquals(0, servers.box(1).awa("package", "init", script.toString()).code());
-        await().atMost(Box.LONGEST).until(() -> Files.exists(mounted));
-        Box holder = box(Files.readString(mounted).strip());
-        Box other = servers.boxes().stream()
-                .filter(box -> box != holder)
+        assertEquals(
+                0, servers.server(1).awa("package", "init", script.toString()).code());
+        await().atMost(LaunchedServer.LONGEST).until(() -> Files.exists(mounted));
+        LaunchedServer holder = server(Files.readString(mounted).strip());
+        LaunchedServer other = servers.servers().stream()
+                .filter(host -> host != holder)
                 .findFirst()
                 .orElseThrow();
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> other.awa("package", "status", "disk").out().contains(" running "));
         String lastState =
                 other.awa("kv", "get", "awa/package/disk/state").out().strip();
 
         holder.kill9();
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> other.awa("package", "status", "disk").out().contains(" blocked "));
         assertEquals(
                 0,
                 other.awa("kv", "set", "--force", "awa/package/disk/state", lastState)
                         .code(),
                 "the last report of the lost node may arrive late");
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> other.awa("package", "status", "disk").out().contains(" blocked "));
         await().during(Duration.ofSeconds(8)) // longer than its lease and its stop timeout
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> !Files.exists(home.resolve("mounted.twice")));
 
-        Box.Result deleted = other.awa("package", "delete", "disk", "--timeout", "1");
+        LaunchedServer.Result deleted = other.awa("package", "delete", "disk", "--timeout", "1");
         assertEquals(1, deleted.code());
         assertTrue(deleted.err().contains("has not stopped yet on " + holder.name()), deleted::toString);
         assertEquals(0, other.awa("package", "run", "disk").code());
 
         Files.writeString(home.resolve("mounted.free"), "");
         await("the package starts after an operator fixed the cause, although its server is down")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> other.awa("package", "status", "disk").out().contains(" running "));
         assertFalse(Files.exists(home.resolve("mounted.twice")));
         assertEquals(0, other.awa("package", "delete", "disk").code());
@@ -208,14 +211,14 @@ class PackageKillIT {
     void movesSlowlyStoppingPackageWithoutAlert() throws Exception {
         Path script = Files.writeString(home.resolve("packages/late"), LATE.replace("HOME", home.toString()));
         assertTrue(script.toFile().setExecutable(true));
-        Box server = servers.box(1);
+        LaunchedServer server = servers.server(1);
         assertEquals(0, server.awa("package", "init", script.toString()).code());
         String node = awaitRunning(server, "late", "");
         String other = node.equals("db-2") ? "db-3" : "db-2";
 
         assertEquals(0, server.awa("package", "move", "late", other).code());
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> awaitRunning(server, "late", node).equals(other));
         assertFalse(server.awa("events").out().contains("late is blocked"));
         assertEquals(0, server.awa("package", "delete", "late").code());
@@ -224,7 +227,7 @@ class PackageKillIT {
     @Test
     @Tag("R20")
     void reportsMaintenanceAndStopsDeletedPackage() {
-        Box server = servers.box(1);
+        LaunchedServer server = servers.server(1);
         awaitRunning(server, "");
         assertEquals(
                 0,
@@ -233,11 +236,11 @@ class PackageKillIT {
         assertEquals(0, server.awa("maintenance", "off", "package.web").code());
         assertFalse(server.awa("package", "explain", "web").out().contains("in maintenance"));
 
-        Box.Result deleted = server.awa("package", "delete", "web", "--timeout", "60");
+        LaunchedServer.Result deleted = server.awa("package", "delete", "web", "--timeout", "60");
         assertEquals(0, deleted.code(), deleted::toString);
 
-        await().atMost(Box.LONGEST).until(() -> markers().isEmpty());
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST).until(() -> markers().isEmpty());
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> server.awa("kv", "list", "awa/package").out().isBlank());
         assertEquals(
                 0,
@@ -248,10 +251,10 @@ class PackageKillIT {
     @Test
     @Tag("R20")
     void rejectsForcedMoveFromOnlineNode() {
-        String node = awaitRunning(servers.box(1), "");
+        String node = awaitRunning(servers.server(1), "");
 
-        Box.Result refused =
-                servers.box(1).awa("package", "move", "web", node.equals("db-1") ? "db-2" : "db-1", "--force");
+        LaunchedServer.Result refused =
+                servers.server(1).awa("package", "move", "web", node.equals("db-1") ? "db-2" : "db-1", "--force");
 
         assertEquals(1, refused.code());
         assertTrue(refused.err().contains(node + " holds the package and is online"), refused::toString);
@@ -260,29 +263,29 @@ class PackageKillIT {
     @Test
     @Tag("R20")
     void rejectsContradictoryPlacement() {
-        Box.Result refused =
-                servers.box(1).awa("package", "address", "vip", "10.0.0.50", "--together", "web", "--apart", "web");
+        LaunchedServer.Result refused =
+                servers.server(1).awa("package", "address", "vip", "10.0.0.50", "--together", "web", "--apart", "web");
 
         assertEquals(1, refused.code());
         assertTrue(refused.err().contains("vip and web would have to run both together and apart"), refused::toString);
-        assertFalse(servers.box(1).awa("package", "status").out().contains("vip"));
+        assertFalse(servers.server(1).awa("package", "status").out().contains("vip"));
     }
 
-    private static Box box(String name) {
-        return servers.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private static LaunchedServer server(String name) {
+        return servers.servers().stream()
+                .filter(host -> host.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Asserts that each step was reported as one event, and that the history contains the gap in which no node ran the package. */
-    private static void assertEachStepReportedOnce(Box server, int before, String node, String next) {
+    private static void assertEachStepReportedOnce(LaunchedServer server, int before, String node, String next) {
         List<String> steps = List.of(
                 "web is being started on " + next,
                 "web runs on " + next + ", after " + node,
                 "web is being stopped on " + next,
                 "web is stopped on " + next);
-        await().atMost(Box.LONGEST).until(() -> packageEvents(server).size() >= before + steps.size());
+        await().atMost(LaunchedServer.LONGEST).until(() -> packageEvents(server).size() >= before + steps.size());
         List<String> events = packageEvents(server);
         assertEquals(steps, events.subList(before, events.size()));
         String history = server.awa("history", "web").out();
@@ -294,7 +297,7 @@ class PackageKillIT {
                 history);
     }
 
-    private static List<String> packageEvents(Box server) {
+    private static List<String> packageEvents(LaunchedServer server) {
         return server.awa("events")
                 .out()
                 .lines()
@@ -303,11 +306,11 @@ class PackageKillIT {
                 .toList();
     }
 
-    private static void configurePackages(Box box, Path scripts) {
+    private static void configurePackages(LaunchedServer host, Path scripts) {
         try {
-            Files.createDirectories(box.directory());
+            Files.createDirectories(host.directory());
             Files.writeString(
-                    box.withoutDatabase().directory().resolve("awa.properties"), "awa.packages=" + scripts + "\n");
+                    host.withoutDatabase().directory().resolve("awa.properties"), "awa.packages=" + scripts + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -321,14 +324,14 @@ class PackageKillIT {
         }
     }
 
-    /** Waits until a node other than {@code former} runs the package, and returns its name. */
-    private static String awaitRunning(Box server, String former) {
-        return awaitRunning(server, "web", former);
+    /** Waits until a node other than {@code previous} runs the package, and returns its name. */
+    private static String awaitRunning(LaunchedServer server, String previous) {
+        return awaitRunning(server, "web", previous);
     }
 
-    private static String awaitRunning(Box server, String name, String former) {
+    private static String awaitRunning(LaunchedServer server, String name, String previous) {
         return await("the package runs")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> server.status().getJsonArray("packages").getValuesAs(JsonObject.class).stream()
                                 .filter(each -> each.getString("name").equals(name)
@@ -336,6 +339,6 @@ class PackageKillIT {
                                 .map(each -> each.getString("node"))
                                 .findFirst()
                                 .orElse(""),
-                        node -> !node.isEmpty() && !node.equals(former));
+                        node -> !node.isEmpty() && !node.equals(previous));
     }
 }

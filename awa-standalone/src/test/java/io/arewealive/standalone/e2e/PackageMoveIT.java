@@ -12,8 +12,9 @@ class PackageMoveIT {
     @Test
     void moveContinuesAfterItsWaitHasExpired(@TempDir Path home) throws Exception {
         var disk = new MarkerPackage(home, "disk");
-        try (var servers = Boxes.of(home, 2, box -> MarkerPackage.configure(box, home, "awa.lease=1m"))) {
-            Box first = servers.box(1);
+        try (var servers =
+                LaunchedCluster.of(home, 2, server -> MarkerPackage.configure(server, home, "awa.lease=1m"))) {
+            LaunchedServer first = servers.server(1);
             assertEquals(
                     0,
                     first.awa("package", "init", disk.write("stop_timeout=90")).code());
@@ -21,10 +22,10 @@ class PackageMoveIT {
             String target = disk.has("on.db-1") ? "db-2" : "db-1";
             disk.set("next-stop-waits");
 
-            Box.Result moved = first.awa("package", "move", "disk", target, "--once", "--wait", "1s");
+            LaunchedServer.Result moved = first.awa("package", "move", "disk", target, "--once", "--wait", "1s");
 
             assertEquals(124, moved.code(), moved::toString);
-            await().atMost(Box.LONGEST).until(() -> disk.has("stop-waits"));
+            await().atMost(LaunchedServer.LONGEST).until(() -> disk.has("stop-waits"));
             disk.clear("stop-waits");
             disk.awaitState(first, "running on " + target);
         }

@@ -30,7 +30,7 @@ final class PackageRows {
     private PackageRows() {}
 
     /** Configures a server to run the package {@code web}, which only creates a marker file. */
-    static void prepare(Box box, Path home) {
+    static void prepare(LaunchedServer server, Path home) {
         try {
             Path scripts = Files.createDirectories(home.resolve("packages"));
             Path script = Files.writeString(scripts.resolve("web"), """
@@ -42,7 +42,7 @@ final class PackageRows {
                 throw new IOException(script + " cannot be made executable");
             }
             Files.writeString(
-                    box.directory().resolve("awa.properties"),
+                    server.directory().resolve("awa.properties"),
                     "awa.packages=" + scripts + "\n",
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
@@ -51,16 +51,18 @@ final class PackageRows {
     }
 
     /** Waits until the package runs and the agent shows it as status does. */
-    static void assertSame(Box box) {
-        await(box.name() + " shows the package").atMost(Box.LONGEST).until(() -> {
-            Map<String, String> before = ofStatus(box);
-            Map<String, String> shown = ofAgent(Agent.of(box));
-            if (!before.equals(ofStatus(box)) || !"running".equals(before.get("state"))) {
-                return false;
-            }
-            assertEquals(before, shown, box.name());
-            return true;
-        });
+    static void assertSame(LaunchedServer server) {
+        await(server.name() + " shows the package")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> {
+                    Map<String, String> before = ofStatus(server);
+                    Map<String, String> shown = ofAgent(Agent.of(server));
+                    if (!before.equals(ofStatus(server)) || !"running".equals(before.get("state"))) {
+                        return false;
+                    }
+                    assertEquals(before, shown, server.name());
+                    return true;
+                });
     }
 
     private static Map<String, String> ofAgent(Agent agent) {
@@ -80,9 +82,9 @@ final class PackageRows {
         return row;
     }
 
-    private static Map<String, String> ofStatus(Box box) {
+    private static Map<String, String> ofStatus(LaunchedServer server) {
         Map<String, String> row = new TreeMap<>();
-        for (JsonObject each : box.status().getJsonArray("packages").getValuesAs(JsonObject.class)) {
+        for (JsonObject each : server.status().getJsonArray("packages").getValuesAs(JsonObject.class)) {
             each.forEach((column, value) -> {
                 if (value != JsonValue.NULL) {
                     row.put(

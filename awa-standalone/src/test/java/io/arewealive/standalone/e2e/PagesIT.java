@@ -277,16 +277,16 @@ class PagesIT {
                     .redirectOutput(logs.get(logs.size() - 1).toFile())
                     .start());
         }
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> QuickCommands.run(directory, "status", "--data", "awa-data/awa/web-2")
                         .out()
                         .contains("3 of 3 online"));
-        await().atMost(Box.LONGEST).until(() -> reports(logs).size() >= 2);
-        await().atMost(Box.LONGEST).until(() -> doAllVote(logs));
+        await().atMost(LaunchedServer.LONGEST).until(() -> reports(logs).size() >= 2);
+        await().atMost(LaunchedServer.LONGEST).until(() -> doAllVote(logs));
 
         instances.get(0).destroyForcibly().waitFor();
         int before = reports(logs).size();
-        await().atMost(Box.LONGEST).until(() -> reports(logs).size() >= before + 3);
+        await().atMost(LaunchedServer.LONGEST).until(() -> reports(logs).size() >= before + 3);
         for (Process instance : instances) {
             instance.destroyForcibly().waitFor();
         }
@@ -318,7 +318,7 @@ class PagesIT {
     }
 
     private void awaitThreeOnline() {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> QuickCommands.run(machines.directory("db-1").resolve("orders"), "status")
                         .out()
                         .contains("3 of 3 online"));

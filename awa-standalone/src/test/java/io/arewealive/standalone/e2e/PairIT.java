@@ -42,17 +42,17 @@ class PairIT {
     }
 
     private void killEither(String settings) throws IOException {
-        try (Boxes pair = Boxes.of(home, 2, box -> {
-            box.withoutDatabase();
-            write(box.directory().resolve("awa.properties"), settings);
+        try (LaunchedCluster pair = LaunchedCluster.of(home, 2, server -> {
+            server.withoutDatabase();
+            write(server.directory().resolve("awa.properties"), settings);
         })) {
             awaitPair(pair);
-            int leader = pair.box(1).status().getString("leader").equals("db-1") ? 1 : 2;
+            int leader = pair.server(1).status().getString("leader").equals("db-1") ? 1 : 2;
             for (int lost : new int[] {leader, 3 - leader}) {
-                Box survivor = pair.box(3 - lost);
+                LaunchedServer survivor = pair.server(3 - lost);
                 long begin = System.nanoTime();
-                pair.box(lost).kill9();
-                Box.Result set = survivor.awa("kv", "set", "lost-" + lost, "yes");
+                pair.server(lost).kill9();
+                LaunchedServer.Result set = survivor.awa("kv", "set", "lost-" + lost, "yes");
                 System.out.printf("a write succeeded %d ms after the loss%n", (System.nanoTime() - begin) / 1_000_000);
                 assertEquals(0, set.code(), () -> set + survivor.log());
 
@@ -60,18 +60,18 @@ class PairIT {
                 awaitPair(pair);
                 assertEquals(
                         "yes",
-                        pair.box(lost).awa("kv", "get", "lost-" + lost).out().strip());
+                        pair.server(lost).awa("kv", "get", "lost-" + lost).out().strip());
             }
         }
     }
 
     /** Waits until both servers are voters and neither reports a problem, so that either may be lost. */
-    private static void awaitPair(Boxes pair) {
-        for (Box box : pair.boxes()) {
-            await(box.name() + " tolerates the loss of the other server")
-                    .atMost(Box.LONGEST)
+    private static void awaitPair(LaunchedCluster pair) {
+        for (LaunchedServer server : pair.servers()) {
+            await(server.name() + " tolerates the loss of the other server")
+                    .atMost(LaunchedServer.LONGEST)
                     .untilAsserted(() -> {
-                        JsonObject status = box.status();
+                        JsonObject status = server.status();
                         assertEquals(2, status.getJsonArray("voters").size(), status::toString);
                         assertEquals(0, status.getJsonArray("problems").size(), status::toString);
                     });

@@ -67,7 +67,7 @@ class PartitionIT {
             for (int seconds : List.of(4, 8, 8)) {
                 hosts.network().isolate(3);
                 await().pollDelay(Duration.ofSeconds(seconds))
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> true);
                 hosts.heal();
             }
@@ -80,12 +80,14 @@ class PartitionIT {
         try (var hosts = new Hosts(home, 3)) {
             startThree(hosts);
             hosts.network().cut(2, 3);
-            await().pollDelay(Duration.ofSeconds(16)).atMost(Box.LONGEST).until(() -> true);
+            await().pollDelay(Duration.ofSeconds(16))
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> true);
             hosts.heal();
         }
     }
 
-    private static void assertReportsMissingQuorum(Box.Result status) {
+    private static void assertReportsMissingQuorum(LaunchedServer.Result status) {
         assertEquals(2, status.code(), status::toString);
         assertTrue(status.out().contains("no quorum: 1 of 3 voters can be reached"), status::toString);
         for (String name : List.of("n1", "n2", "n3")) {
@@ -103,7 +105,7 @@ class PartitionIT {
             int other = leader % 3 + 1;
             int third = other % 3 + 1;
             for (int[] direction : new int[][] {{leader, other}, {other, leader}, {other, third}}) {
-                int former = hosts.leader(third);
+                int previous = hosts.leader(third);
                 long begun = System.nanoTime();
                 hosts.network().cutOneWay(direction[0], direction[1]);
                 long knows = hosts.await(direction[1], begun, seen -> seen.online() == 2);
@@ -112,7 +114,7 @@ class PartitionIT {
                         knows - begun);
                 hosts.awaitWrites(third, 10);
                 assertEquals(
-                        former, hosts.leader(third), "a leader whose messages reach a majority remains the leader");
+                        previous, hosts.leader(third), "a leader whose messages reach a majority remains the leader");
                 hosts.heal();
             }
             int cannotSend = hosts.leader(1);
@@ -137,7 +139,7 @@ class PartitionIT {
             hosts.start(1);
             hosts.start(2);
             hosts.awaitHealthy();
-            Box.Result before = hosts.awa(2, "status");
+            LaunchedServer.Result before = hosts.awa(2, "status");
             assertTrue(before.out().contains("losing n1 would block writes until it is back"), before::toString);
             assertTrue(before.out().contains("--witness"), before::toString);
 

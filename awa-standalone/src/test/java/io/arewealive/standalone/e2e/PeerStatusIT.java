@@ -36,12 +36,12 @@ class PeerStatusIT {
 
     private final List<String> outputs = new ArrayList<>();
     private Path home;
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path place) throws IOException {
         home = place;
-        cluster = Boxes.withKeys(home, 3);
+        cluster = LaunchedCluster.withKeys(home, 3);
     }
 
     @AfterAll
@@ -65,23 +65,23 @@ class PeerStatusIT {
     }
 
     private void logsOneLinePerEventAtStartWithKeys() {
-        for (Box box : cluster.boxes()) {
-            LogLines.assertOneLinePerEvent(box);
-            assertEquals(List.of(), LogLines.alerts(box));
+        for (LaunchedServer server : cluster.servers()) {
+            LogLines.assertOneLinePerEvent(server);
+            assertEquals(List.of(), LogLines.alerts(server));
         }
     }
 
     private void statusBesideKilledServerComesFromPeer() throws Exception {
-        Box down = cluster.box(3);
+        LaunchedServer down = cluster.server(3);
         await().atMost(TIMEOUT)
                 .until(() -> KnownNodes.read(down.data())
                         .filter(known -> known.nodes().size() == 3)
                         .isPresent());
         down.kill9();
-        await().atMost(TIMEOUT).until(() -> cluster.box(1).awa("status").code() == 2);
+        await().atMost(TIMEOUT).until(() -> cluster.server(1).awa("status").code() == 2);
         List<String> before = filesOf(down);
 
-        Box.Result shown = status(down.directory());
+        LaunchedServer.Result shown = status(down.directory());
 
         assertEquals(2, shown.code(), shown::toString);
         assertTrue(shown.err().contains("has exited; start it with: awa server"), shown::toString);
@@ -106,7 +106,7 @@ class PeerStatusIT {
         assertEquals(
                 0,
                 Launcher.run(foreign, Launcher.command("init", "--name", "x")).code());
-        Box.Result refused = assertStatusUnknown(foreign, "awa: none of the 2 other nodes responds");
+        LaunchedServer.Result refused = assertStatusUnknown(foreign, "awa: none of the 2 other nodes responds");
         assertEquals(
                 2,
                 refused.out()
@@ -120,14 +120,15 @@ class PeerStatusIT {
         Files.writeString(foreign.resolve("cluster.password"), "another\n");
         assertStatusUnknown(foreign, "awa.security.keystore: ");
 
-        assertEquals(2, status(cluster.box(3).directory()).code(), "with the right keys, the other nodes respond");
+        assertEquals(2, status(cluster.server(3).directory()).code(), "with the right keys, the other nodes respond");
     }
 
     private void showsLastKnownTableWhenNoNodeResponds() throws Exception {
-        cluster.box(1).kill9();
-        cluster.box(2).kill9();
+        cluster.server(1).kill9();
+        cluster.server(2).kill9();
 
-        Box.Result shown = assertStatusUnknown(cluster.box(3).directory(), "awa: none of the 2 other nodes responds");
+        LaunchedServer.Result shown =
+                assertStatusUnknown(cluster.server(3).directory(), "awa: none of the 2 other nodes responds");
         assertTrue(
                 shown.out().startsWith("Cluster awa: NOT KNOWN; version 3 of the table, as db-3 had it at "),
                 shown::toString);
@@ -139,18 +140,18 @@ class PeerStatusIT {
                         .count(),
                 shown::toString);
         assertFalse(shown.out().contains("QUORUM"), shown::toString);
-        JsonObject json = json(status(cluster.box(3).directory(), "--json"));
+        JsonObject json = json(status(cluster.server(3).directory(), "--json"));
         assertEquals(JsonValue.NULL, json.get("quorum"));
         assertEquals(3, json.getJsonObject("summary").getInt("unknown"));
     }
 
     private void logsEachEventOnceAndRevealsNoPassword() throws Exception {
-        for (Box box : cluster.boxes()) {
-            LogLines.assertOneLinePerEvent(box);
-            outputs.add(box.log());
+        for (LaunchedServer server : cluster.servers()) {
+            LogLines.assertOneLinePerEvent(server);
+            outputs.add(server.log());
         }
-        outputs.add(Files.readString(cluster.box(3).data().resolve("known-nodes")));
-        String password = Files.readString(cluster.box(1).directory().resolve("cluster.password"))
+        outputs.add(Files.readString(cluster.server(3).data().resolve("known-nodes")));
+        String password = Files.readString(cluster.server(1).directory().resolve("cluster.password"))
                 .strip();
 
         assertTrue(password.length() > 10);
@@ -158,8 +159,8 @@ class PeerStatusIT {
         outputs.forEach(text -> assertFalse(text.contains(password), text));
     }
 
-    private Box.Result assertStatusUnknown(Path directory, String why) {
-        Box.Result shown = status(directory);
+    private LaunchedServer.Result assertStatusUnknown(Path directory, String why) {
+        LaunchedServer.Result shown = status(directory);
         assertEquals(3, shown.code(), shown::toString);
         assertTrue(shown.err().contains(why), shown::toString);
         assertEquals(
@@ -173,21 +174,21 @@ class PeerStatusIT {
     }
 
     /** Runs {@code awa status} with the settings of this directory and the data of the server that is down. */
-    private Box.Result status(Path directory, String... options) {
+    private LaunchedServer.Result status(Path directory, String... options) {
         List<String> arguments = new ArrayList<>(
-                List.of("status", "--data", cluster.box(3).data().toString()));
+                List.of("status", "--data", cluster.server(3).data().toString()));
         arguments.addAll(List.of(options));
-        Box.Result shown = Launcher.run(directory, Launcher.command(arguments.toArray(String[]::new)));
+        LaunchedServer.Result shown = Launcher.run(directory, Launcher.command(arguments.toArray(String[]::new)));
         outputs.add(shown.toString());
         return shown;
     }
 
-    private static JsonObject json(Box.Result shown) {
+    private static JsonObject json(LaunchedServer.Result shown) {
         return Json.createReader(new StringReader(shown.out())).readObject();
     }
 
-    private static List<String> filesOf(Box box) throws IOException {
-        try (Stream<Path> files = Files.walk(box.data())) {
+    private static List<String> filesOf(LaunchedServer server) throws IOException {
+        try (Stream<Path> files = Files.walk(server.data())) {
             return files.map(Path::toString).sorted().toList();
         }
     }

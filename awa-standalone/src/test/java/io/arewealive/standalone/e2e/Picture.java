@@ -29,13 +29,13 @@ record Picture(long version, ChangeHash hash, Set<Node> table, List<NodeChange> 
 
     private static final int PAGE = 500;
 
-    static Picture of(Box box) {
-        return of(box, List.of());
+    static Picture of(LaunchedServer node) {
+        return of(node, List.of());
     }
 
     /** Reads only the changes after the known ones. The hash chain shows whether they belong together. */
-    static Picture of(Box box, List<NodeChange> known) {
-        try (Server server = box.connect()) {
+    static Picture of(LaunchedServer node, List<NodeChange> known) {
+        try (Server server = node.connect()) {
             NodeTable nodes = server.nodes();
             List<NodeChange> changes = new ArrayList<>(known);
             long version = nodes.version();

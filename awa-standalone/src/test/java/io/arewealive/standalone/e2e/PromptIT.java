@@ -31,29 +31,29 @@ class PromptIT {
     @TempDir
     private Path home;
 
-    private Box box;
-    private Box other;
+    private LaunchedServer server;
+    private LaunchedServer other;
 
     @BeforeEach
     void prepare() {
-        box = new Box(home, "db-1").withoutDatabase();
-        other = new Box(home, "db-2").withoutDatabase();
+        server = new LaunchedServer(home, "db-1").withoutDatabase();
+        other = new LaunchedServer(home, "db-2").withoutDatabase();
     }
 
     @AfterEach
     void close() {
         other.close();
-        box.close();
+        server.close();
     }
 
     @Test
     void createsClusterOnYesAndJoinsOnNo() throws Exception {
-        try (var screen = new Screen(box)) {
+        try (var screen = new Screen(server)) {
             screen.await(FIRST_QUESTION)
                     .type("maybe\n")
                     .await("Please answer y or n.")
                     .type("y\n");
-            screen.await("node db-1 of cluster awa serves at " + box.address());
+            screen.await("node db-1 of cluster awa serves at " + server.address());
 
             try (var second = new Screen(other)) {
                 second.await(FIRST_QUESTION)
@@ -61,10 +61,10 @@ class PromptIT {
                         .await(HOST_QUESTION)
                         .type("\n")
                         .await("Please enter a host");
-                second.type(box.address() + "\n").await("node db-2 of cluster awa serves at");
+                second.type(server.address() + "\n").await("node db-2 of cluster awa serves at");
                 second.await("Cluster awa: ").await("Online");
-                await().atMost(Box.LONGEST)
-                        .until(() -> box.status().getJsonObject("summary").getInt("online") == 2);
+                await().atMost(LaunchedServer.LONGEST)
+                        .until(() -> server.status().getJsonObject("summary").getInt("online") == 2);
 
                 assertEquals(0, second.type(CTRL_C).awaitEnd(), second::text);
             }
@@ -73,7 +73,7 @@ class PromptIT {
 
     @Test
     void leavesNothingBehindWhenOperatorAborts() throws Exception {
-        try (var interrupted = new Screen(box);
+        try (var interrupted = new Screen(server);
                 var ended = new Screen(other)) {
             assertEquals(130, interrupted.await(FIRST_QUESTION).type(CTRL_C).awaitEnd(), interrupted::text);
             assertTrue(interrupted.text().endsWith("\n"), interrupted::text);
@@ -82,7 +82,7 @@ class PromptIT {
             String output = ended.text().replace("\r", "");
             assertTrue(output.contains("in " + other.data() + " yet\n"), output);
             assertTrue(output.contains("\nawa: no valid input; start with --first, or with --join"), output);
-            assertFalse(Files.exists(box.data()) || Files.exists(other.data()), "a data directory was created");
+            assertFalse(Files.exists(server.data()) || Files.exists(other.data()), "a data directory was created");
         }
     }
 
@@ -92,14 +92,14 @@ class PromptIT {
         private final Path shown;
         private final Process process;
 
-        Screen(Box box) throws IOException {
-            shown = box.directory().resolve("screen");
+        Screen(LaunchedServer server) throws IOException {
+            shown = server.directory().resolve("screen");
             // "exec" replaces the shell, because some shells stay and would receive the signal themselves
             String command = Launcher.command("server").stream()
                     .map(word -> "'" + word + "'")
                     .collect(Collectors.joining(" ", "exec ", ""));
             process = Launcher.builder(
-                            box.directory(),
+                            server.directory(),
                             Stream.concat(
                                             Launcher.INTERRUPTIBLE.stream(),
                                             Stream.of(
@@ -118,7 +118,7 @@ class PromptIT {
         }
 
         Screen await(String text) {
-            org.awaitility.Awaitility.await(text).atMost(Box.LONGEST).until(() -> {
+            org.awaitility.Awaitility.await(text).atMost(LaunchedServer.LONGEST).until(() -> {
                 if (!process.isAlive() && !text().contains(text)) {
                     throw new AssertionError("ended without \"" + text + "\": " + text());
                 }
@@ -134,7 +134,7 @@ class PromptIT {
         }
 
         int awaitEnd() throws InterruptedException {
-            assertTrue(process.waitFor(Box.LONGEST.toMillis(), TimeUnit.MILLISECONDS), this::text);
+            assertTrue(process.waitFor(LaunchedServer.LONGEST.toMillis(), TimeUnit.MILLISECONDS), this::text);
             return process.exitValue();
         }
 

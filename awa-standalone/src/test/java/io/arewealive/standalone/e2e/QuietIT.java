@@ -35,14 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 class QuietIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path home) {
         // db-3 is killed early. If it were still creating a database then, its next start would warn of that.
-        cluster = Boxes.of(home, 3, box -> {
-            if (box.name().equals("db-3")) {
-                box.withoutDatabase();
+        cluster = LaunchedCluster.of(home, 3, host -> {
+            if (host.name().equals("db-3")) {
+                host.withoutDatabase();
             }
         });
         setHold("2m");
@@ -58,35 +58,35 @@ class QuietIT {
     @Test
     @Order(1)
     void logsOneLinePerEventAtStart() {
-        for (Box box : cluster.boxes()) {
-            LogLines.assertOneLinePerEvent(box);
-            assertEquals(List.of(), LogLines.alerts(box));
+        for (LaunchedServer host : cluster.servers()) {
+            LogLines.assertOneLinePerEvent(host);
+            assertEquals(List.of(), LogLines.alerts(host));
         }
     }
 
     @Test
     @Order(2)
     void showsShortStallWithoutAlert() throws Exception {
-        box(3).signal("STOP");
+        server(3).signal("STOP");
         try {
-            awaitState(box(1), "db-3", "offline");
+            awaitState(server(1), "db-3", "offline");
         } finally {
-            box(3).signal("CONT");
+            server(3).signal("CONT");
         }
-        awaitState(box(1), "db-3", "online");
+        awaitState(server(1), "db-3", "online");
         await().atMost(TIMEOUT)
-                .until(() -> events(box(1)).stream().anyMatch(line -> line.contains("db-3 stalled for ")));
+                .until(() -> events(server(1)).stream().anyMatch(line -> line.contains("db-3 stalled for ")));
 
-        assertEquals(List.of(), LogLines.alerts(box(1)));
-        assertEquals(List.of(), LogLines.alerts(box(2)));
+        assertEquals(List.of(), LogLines.alerts(server(1)));
+        assertEquals(List.of(), LogLines.alerts(server(2)));
     }
 
     @Test
     @Order(3)
     void alertsOnceInEachLogAndInClusterEvents() {
         setHold("2s");
-        box(3).kill9();
-        for (Box survivor : List.of(box(1), box(2))) {
+        server(3).kill9();
+        for (LaunchedServer survivor : List.of(server(1), server(2))) {
             await().atMost(TIMEOUT).until(() -> !LogLines.alerts(survivor).isEmpty());
             assertEquals(1, LogLines.alerts(survivor).size(), LogLines.alerts(survivor)::toString);
             assertTrue(
@@ -97,7 +97,7 @@ class QuietIT {
         }
         assertEquals(
                 1,
-                events(box(2)).stream()
+                events(server(2)).stream()
                         .filter(line -> line.contains(" critical "))
                         .count());
     }
@@ -105,22 +105,22 @@ class QuietIT {
     @Test
     @Order(5)
     void ignoresOutageOfNodeInMaintenance() {
-        assertEquals(2, box(1).awa("status").code());
-        Box.Result on = box(1).awa("maintenance", "on", "db-3", "--for", "1h", "--reason", "new disk");
+        assertEquals(2, server(1).awa("status").code());
+        LaunchedServer.Result on = server(1).awa("maintenance", "on", "db-3", "--for", "1h", "--reason", "new disk");
         assertEquals(0, on.code(), on::toString);
 
-        Box.Result shown = box(1).awa("status");
+        LaunchedServer.Result shown = server(1).awa("status");
         assertEquals(0, shown.code(), shown::toString);
         assertTrue(shown.out().contains("INFO db-3: in maintenance until "), shown::toString);
-        JsonObject window = node(box(2), "db-3").getJsonObject("maintenance");
+        JsonObject window = node(server(2), "db-3").getJsonObject("maintenance");
         assertEquals("new disk", window.getString("reason"));
         assertFalse(window.getString("author").isEmpty());
-        assertEquals(JsonValue.NULL, node(box(2), "db-1").get("maintenance"));
+        assertEquals(JsonValue.NULL, node(server(2), "db-1").get("maintenance"));
 
         awaitNextSecondAfterLastAlert(); // after maintenance, the same loss causes another alert
-        assertEquals(0, box(2).awa("maintenance", "off", "db-3").code());
-        assertEquals(2, box(1).awa("status").code());
-        Box.Result service = box(1).awa("maintenance", "on", "billing");
+        assertEquals(0, server(2).awa("maintenance", "off", "db-3").code());
+        assertEquals(2, server(1).awa("status").code());
+        LaunchedServer.Result service = server(1).awa("maintenance", "on", "billing");
         assertEquals(1, service.code());
         assertTrue(service.err().contains("awa services status"), service::toString);
     }
@@ -128,11 +128,12 @@ class QuietIT {
     @Test
     @Order(6)
     void showsOutagesAndAvailabilityInHistory() {
-        box(3).start().awaitServing();
+        server(3).start().awaitServing();
         await().atMost(TIMEOUT)
-                .until(() -> events(box(1)).stream().anyMatch(line -> line.contains("db-3 is online again, after ")));
+                .until(() ->
+                        events(server(1)).stream().anyMatch(line -> line.contains("db-3 is online again, after ")));
 
-        Box.Result shown = box(1).awa("history", "db-3");
+        LaunchedServer.Result shown = server(1).awa("history", "db-3");
         assertEquals(0, shown.code(), shown::toString);
         assertEquals(
                 1,
@@ -142,8 +143,9 @@ class QuietIT {
                         .count(),
                 shown::toString);
         assertTrue(shown.out().contains("; no earlier events are available"), shown::toString);
-        JsonObject json = Json.createReader(new StringReader(
-                        box(2).awa("history", "db-3", "--json", "--since", "1h").out()))
+        JsonObject json = Json.createReader(new StringReader(server(2)
+                        .awa("history", "db-3", "--json", "--since", "1h")
+                        .out()))
                 .readObject();
         JsonObject node = json.getJsonArray("nodes").getJsonObject(0);
         assertTrue(
@@ -151,42 +153,42 @@ class QuietIT {
                 node::toString); // a busy machine may cause another short outage
         double percent = node.getJsonNumber("availabilityPercent").doubleValue();
         assertTrue(percent > 0 && percent < 100, node::toString);
-        assertEquals(1, box(1).awa("history", "db-9").code());
+        assertEquals(1, server(1).awa("history", "db-9").code());
     }
 
     @Test
     @Order(7)
     void logsRestartOnceAndWithoutAlert() throws Exception {
-        List<String> before = LogLines.alerts(box(1));
-        assertEquals(0, box(2).stop());
-        LogLines.assertOneLinePerEvent(box(2));
-        box(2).start().awaitServing();
-        awaitState(box(1), "db-2", "online");
+        List<String> before = LogLines.alerts(server(1));
+        assertEquals(0, server(2).stop());
+        LogLines.assertOneLinePerEvent(server(2));
+        server(2).start().awaitServing();
+        awaitState(server(1), "db-2", "online");
 
-        assertEquals(before, LogLines.alerts(box(1)));
-        for (Box box : cluster.boxes()) {
-            LogLines.assertOneLinePerEvent(box);
+        assertEquals(before, LogLines.alerts(server(1)));
+        for (LaunchedServer host : cluster.servers()) {
+            LogLines.assertOneLinePerEvent(host);
         }
     }
 
     @Test
     @Order(8)
     void showsStatusOfOtherNodesOrLastNodeTable() throws Exception {
-        box(1).kill9();
-        box(3).kill9();
-        awaitState(box(2), "db-1", "offline");
-        Files.writeString(box(3).data().resolve("identity"), "rubbish");
-        try (Stream<Path> log = Files.list(box(3).data().resolve("log"))) {
+        server(1).kill9();
+        server(3).kill9();
+        awaitState(server(2), "db-1", "offline");
+        Files.writeString(server(3).data().resolve("identity"), "rubbish");
+        try (Stream<Path> log = Files.list(server(3).data().resolve("log"))) {
             for (Path file : log.toList()) {
                 Files.write(file, "rubbish".getBytes(StandardCharsets.UTF_8));
             }
         }
-        Box.Result alone = box(3).awa("status");
+        LaunchedServer.Result alone = server(3).awa("status");
         assertEquals(2, alone.code(), alone::toString);
         assertTrue(alone.err().contains("awa: asked db-2 at "), alone::toString);
 
-        box(2).kill9();
-        Box.Result unreachable = box(3).awa("status");
+        server(2).kill9();
+        LaunchedServer.Result unreachable = server(3).awa("status");
         assertEquals(3, unreachable.code(), unreachable::toString);
         assertTrue(unreachable.err().contains("awa: none of the 2 other nodes responds"), unreachable::toString);
         assertEquals(
@@ -201,25 +203,25 @@ class QuietIT {
 
     /** Sets how long a node may be offline before an alert. */
     private void setHold(String time) {
-        assertEquals(0, box(1).awa("config", "set", "awa.notify.hold", time).code());
+        assertEquals(0, server(1).awa("config", "set", "awa.notify.hold", time).code());
     }
 
-    private Box box(int number) {
-        return cluster.box(number);
+    private LaunchedServer server(int number) {
+        return cluster.server(number);
     }
 
-    private static List<String> events(Box box) {
-        return box.awa("events").out().lines().toList();
+    private static List<String> events(LaunchedServer host) {
+        return host.awa("events").out().lines().toList();
     }
 
-    private static void awaitState(Box viewer, String name, String state) {
+    private static void awaitState(LaunchedServer viewer, String name, String state) {
         await(viewer.name() + " shows " + name + " " + state)
                 .atMost(TIMEOUT)
                 .until(() -> state(viewer, name).equals(state));
     }
 
     /** Uses a connection instead of a command, which would take longer than the stall. */
-    private static String state(Box viewer, String name) {
+    private static String state(LaunchedServer viewer, String name) {
         try (var server = viewer.connect()) {
             return server.status().nodes().stream()
                     .filter(node -> node.name().equals(name))
@@ -231,19 +233,19 @@ class QuietIT {
     }
 
     private void awaitNextSecondAfterLastAlert() {
-        List<String> alerts = LogLines.alerts(box(2));
+        List<String> alerts = LogLines.alerts(server(2));
         Instant last = Instant.parse(alerts.get(alerts.size() - 1).split(" ", 2)[0]);
         await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(last.plusSeconds(1)));
     }
 
-    private static JsonObject node(Box viewer, String name) {
+    private static JsonObject node(LaunchedServer viewer, String name) {
         return json(viewer).getJsonArray("nodes").getValuesAs(JsonObject.class).stream()
                 .filter(node -> node.getString("name").equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static JsonObject json(Box viewer) {
+    private static JsonObject json(LaunchedServer viewer) {
         return Json.createReader(new StringReader(viewer.awa("status", "--json").out()))
                 .readObject();
     }

@@ -46,42 +46,42 @@ final class Readers {
     private Readers() {}
 
     /** Enables all interfaces of a server before its start. */
-    static void prepare(Box box) {
-        Agent.prepare(box);
-        add(box, HTTP_PORT + Ports.free());
+    static void prepare(LaunchedServer node) {
+        Agent.prepare(node);
+        add(node, HTTP_PORT + Ports.free());
     }
 
     /** Adds a line to the settings of a prepared server. */
-    static void add(Box box, String setting) {
+    static void add(LaunchedServer node, String setting) {
         try {
-            Files.writeString(settings(box), setting + "\n", StandardOpenOption.APPEND);
+            Files.writeString(settings(node), setting + "\n", StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static void assertAllWork(Box box) throws Exception {
-        await(box.name() + " is up to date")
-                .atMost(Box.LONGEST)
-                .until(() -> box.status().getBoolean("synced") && box.status().getBoolean("quorum"));
+    static void assertAllWork(LaunchedServer node) throws Exception {
+        await(node.name() + " is up to date")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> node.status().getBoolean("synced") && node.status().getBoolean("quorum"));
         for (String command : COMMANDS) {
             for (String line : List.of(command, command + " --json")) {
-                Box.Result result = box.awa(line.split(" "));
+                LaunchedServer.Result result = node.awa(line.split(" "));
                 // Some commands report the state of checks or packages by their exit code.
                 assertTrue(result.code() == 0 || result.err().isEmpty(), () -> line + ": " + result);
             }
         }
-        assertPagesWork(box);
-        Beans.read(box.data(), "monitor")
+        assertPagesWork(node);
+        Beans.read(node.data(), "monitor")
                 .forEach((name, value) -> assertFalse(
                         name.startsWith("io.arewealive") && value.matches("(?s)javax?\\.[\\w.]*Exception.*"),
                         () -> name + ": " + value));
-        assertFalse(Agent.of(box).walk("").isEmpty());
-        assertEventTableIsComplete(box);
+        assertFalse(Agent.of(node).walk("").isEmpty());
+        assertEventTableIsComplete(node);
     }
 
-    private static void assertPagesWork(Box box) throws IOException, InterruptedException {
-        String port = Files.readAllLines(settings(box)).stream()
+    private static void assertPagesWork(LaunchedServer node) throws IOException, InterruptedException {
+        String port = Files.readAllLines(settings(node)).stream()
                 .filter(line -> line.startsWith(HTTP_PORT))
                 .findFirst()
                 .orElseThrow()
@@ -96,19 +96,19 @@ final class Readers {
         }
     }
 
-    private static void assertEventTableIsComplete(Box box) {
+    private static void assertEventTableIsComplete(LaunchedServer node) {
         long last;
-        try (Server server = box.connect()) {
+        try (Server server = node.connect()) {
             last = server.events().last(EventStream.CLUSTER);
         }
-        var rows = Agent.of(box).walk(EVENT_MESSAGES).keySet();
+        var rows = Agent.of(node).walk(EVENT_MESSAGES).keySet();
         assertTrue(
                 last > 0
                         && LongStream.rangeClosed(1, last).allMatch(each -> rows.contains(EVENT_MESSAGES + "." + each)),
-                () -> box.name() + " has " + last + " events, but its table only " + rows);
+                () -> node.name() + " has " + last + " events, but its table only " + rows);
     }
 
-    private static Path settings(Box box) {
-        return box.directory().resolve("awa.properties");
+    private static Path settings(LaunchedServer node) {
+        return node.directory().resolve("awa.properties");
     }
 }

@@ -18,38 +18,39 @@ class ReadersIT {
     @Test
     void workAfterRestoreAndRestart() throws Exception {
         Path backup = home.resolve("all.bak");
-        try (Boxes former = Boxes.of(home, 1)) {
-            done(former.box(1).awa("maintenance", "on", "db-1", "--for", "2h", "--reason", "new disk"));
-            done(former.box(1).awa("backup", backup.toString()));
+        try (LaunchedCluster previous = LaunchedCluster.of(home, 1)) {
+            done(previous.server(1).awa("maintenance", "on", "db-1", "--for", "2h", "--reason", "new disk"));
+            done(previous.server(1).awa("backup", backup.toString()));
         }
-        try (Box box = new Box(Files.createDirectory(home.resolve("restored")), "db-1").withoutDatabase()) {
-            Readers.prepare(box);
-            Box.Result restored = done(box.awa("restore", backup.toString()));
+        try (LaunchedServer server =
+                new LaunchedServer(Files.createDirectory(home.resolve("restored")), "db-1").withoutDatabase()) {
+            Readers.prepare(server);
+            LaunchedServer.Result restored = done(server.awa("restore", backup.toString()));
 
-            Readers.assertAllWork(box.start().awaitServing());
+            Readers.assertAllWork(server.start().awaitServing());
             assertTrue(restored.out().contains("db-1 stays in maintenance until"), restored::toString);
-            assertTrue(box.status().toString().contains("new disk"), box.status()::toString);
+            assertTrue(server.status().toString().contains("new disk"), server.status()::toString);
 
-            assertEquals(0, box.stop());
-            Readers.assertAllWork(box.start().awaitServing());
+            assertEquals(0, server.stop());
+            Readers.assertAllWork(server.start().awaitServing());
         }
     }
 
     @Test
     @Tag("long")
     void workAfterForcedRecoveryAndWithReplacedNode() throws Exception {
-        try (Boxes cluster = Boxes.of(home, 3, Readers::prepare)) {
-            cluster.boxes().forEach(Box::kill9);
-            Box survivor = cluster.box(1);
+        try (LaunchedCluster cluster = LaunchedCluster.of(home, 3, Readers::prepare)) {
+            cluster.servers().forEach(LaunchedServer::kill9);
+            LaunchedServer survivor = cluster.server(1);
             done(survivor.awa("recover", "--force"));
             Readers.assertAllWork(survivor.start().awaitServing());
 
-            Box returned = cluster.box(2).start().awaitServing();
+            LaunchedServer returned = cluster.server(2).start().awaitServing();
             Readers.assertAllWork(returned);
             assertEquals(2, returned.status().getInt("epoch"));
 
             done(survivor.awa("node", "delete", "db-3", "--force"));
-            try (Box successor = new Box(Files.createDirectory(home.resolve("new")), "db-3")) {
+            try (LaunchedServer successor = new LaunchedServer(Files.createDirectory(home.resolve("new")), "db-3")) {
                 Readers.prepare(successor);
                 Readers.assertAllWork(
                         successor.start("--join", survivor.address()).awaitServing());
@@ -58,7 +59,7 @@ class ReadersIT {
         }
     }
 
-    private static Box.Result done(Box.Result result) {
+    private static LaunchedServer.Result done(LaunchedServer.Result result) {
         assertEquals(0, result.code(), result::toString);
         return result;
     }

@@ -45,12 +45,12 @@ class ReceiversIT {
         smtp.stop();
     }
 
-    private Boxes cluster(TrapDaemon traps) {
+    private LaunchedCluster cluster(TrapDaemon traps) {
         var number = new AtomicInteger();
-        return Boxes.of(home, 3, box -> {
+        return LaunchedCluster.of(home, 3, server -> {
             try {
                 Path file = Files.writeString(
-                        box.withoutDatabase().directory().resolve("awa.properties"),
+                        server.withoutDatabase().directory().resolve("awa.properties"),
                         String.join(
                                 "\n",
                                 "awa.receivers.chat.kind=webhook",
@@ -71,7 +71,7 @@ class ReceiversIT {
 
     private void awaitAlert(String alert) {
         expected.add(alert);
-        await(alert).atMost(Box.LONGEST).until(() -> chat.alerts().size() >= expected.size());
+        await(alert).atMost(LaunchedServer.LONGEST).until(() -> chat.alerts().size() >= expected.size());
         assertEquals(expected, chat.alerts());
     }
 
@@ -79,9 +79,9 @@ class ReceiversIT {
     @Test
     void lossOfTheSendingServerIsOneAlarmAndOneRecovery() throws Exception {
         try (var traps = new TrapDaemon(home);
-                Boxes cluster = cluster(traps)) {
+                LaunchedCluster cluster = cluster(traps)) {
             chat.setFailing(true);
-            Box.Result refused = cluster.box(2).runInOwnProcess("receivers", "test", "chat");
+            LaunchedServer.Result refused = cluster.server(2).runInOwnProcess("receivers", "test", "chat");
             assertEquals(1, refused.code(), refused::toString);
             assertTrue(
                     refused.err().contains("db-2 cannot deliver to chat: 127.0.0.1 answered 503"), refused::toString);
@@ -89,15 +89,17 @@ class ReceiversIT {
             chat.setFailing(false);
             assertEquals(
                     0,
-                    cluster.box(2).runInOwnProcess("receivers", "test", "chat").code());
+                    cluster.server(2)
+                            .runInOwnProcess("receivers", "test", "chat")
+                            .code());
             awaitAlert("cleared test receiver chat");
 
-            cluster.box(1).kill9();
+            cluster.server(1).kill9();
             awaitAlert("raised node-offline db-1");
             cluster.restore();
             awaitAlert("cleared node-offline db-1");
 
-            await().atMost(Box.LONGEST).until(() -> smtp.getReceivedMessages().length >= 2);
+            await().atMost(LaunchedServer.LONGEST).until(() -> smtp.getReceivedMessages().length >= 2);
             MimeMessage[] mails = smtp.getReceivedMessages();
             assertEquals(2, mails.length);
             assertTrue(mails[0].getSubject().startsWith("AWA awa, critical: db-1: offline"), mails[0].getSubject());
@@ -113,28 +115,28 @@ class ReceiversIT {
     @Tag("long")
     void restartsRaiseNothingAndTheLossOfTheQuorumIsOneAlarm() throws Exception {
         try (var traps = new TrapDaemon(home);
-                Boxes cluster = cluster(traps)) {
+                LaunchedCluster cluster = cluster(traps)) {
             for (int number = 1; number <= 3; number++) {
-                assertEquals(0, cluster.box(number).stop());
+                assertEquals(0, cluster.server(number).stop());
                 cluster.restore();
             }
 
-            cluster.box(1).signal("STOP");
-            cluster.box(2).signal("STOP");
+            cluster.server(1).signal("STOP");
+            cluster.server(2).signal("STOP");
             try {
                 awaitAlert("raised no-quorum cluster");
             } finally {
-                cluster.box(1).signal("CONT");
-                cluster.box(2).signal("CONT");
+                cluster.server(1).signal("CONT");
+                cluster.server(2).signal("CONT");
             }
             awaitAlert("cleared no-quorum cluster");
 
-            cluster.box(3).kill9();
+            cluster.server(3).kill9();
             awaitAlert("raised node-offline db-3");
-            assertEquals(0, cluster.box(1).awa("maintenance", "on", "db-3").code());
+            assertEquals(0, cluster.server(1).awa("maintenance", "on", "db-3").code());
             awaitAlert("cleared node-offline db-3");
             assertEquals("muted", chat.field(3, "reason"));
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> !traps.notifications("node-offline").isEmpty());
             assertEquals(List.of("4:3", "5:1"), traps.notifications("no-quorum"));
             assertEquals(List.of("15:1"), traps.notifications("node-offline"));

@@ -104,40 +104,40 @@ class RecordedInterfaceIT {
 
     @Test
     void keepsJsonFieldsAndBeans() throws Exception {
-        try (Box box = new Box(home, "db-1")) {
-            prepare(box.directory());
-            box.start("--first").awaitServing();
-            await().atMost(Box.LONGEST)
-                    .until(() -> box.awa("services", "status").out().contains("web"));
+        try (LaunchedServer node = new LaunchedServer(home, "db-1")) {
+            prepare(node.directory());
+            node.start("--first").awaitServing();
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> node.awa("services", "status").out().contains("web"));
 
-            Box.Result scheduled = box.awa(
+            LaunchedServer.Result scheduled = node.awa(
                     "check",
                     "schedule",
                     "-f",
-                    box.directory().resolve("checks.json").toString(),
+                    node.directory().resolve("checks.json").toString(),
                     "--every",
                     "1h");
             assertEquals(0, scheduled.code(), scheduled::toString);
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> Stream.of("checks", "instances", "services")
-                            .noneMatch(each -> box.status().getJsonArray(each).isEmpty()));
+                            .noneMatch(each -> node.status().getJsonArray(each).isEmpty()));
             for (String command :
-                    COMMANDS.replace("@", box.directory().toString()).lines().toList()) {
+                    COMMANDS.replace("@", node.directory().toString()).lines().toList()) {
                 if (command.equals("action list")) {
                     await("the node runs the requested action")
-                            .atMost(Box.LONGEST)
-                            .until(() -> Files.exists(box.directory().resolve("stopping")));
+                            .atMost(LaunchedServer.LONGEST)
+                            .until(() -> Files.exists(node.directory().resolve("stopping")));
                 }
-                Box.Result result = box.awa((command + " --json").split(" "));
+                LaunchedServer.Result result = node.awa((command + " --json").split(" "));
                 if (command.equals("action list")) {
-                    endAction(box.directory().resolve("stopping"));
+                    endAction(node.directory().resolve("stopping"));
                 }
                 addFields(kind(command), result);
             }
-            addFields("status", box.awa("status", "--json"));
+            addFields("status", node.awa("status", "--json"));
             RecordedInterface.checkNoneRemoved("json", fields);
             RecordedInterface.check("json-fields", names);
-            RecordedInterface.check("mbeans", beans(box.data()));
+            RecordedInterface.check("mbeans", beans(node.data()));
         }
     }
 
@@ -179,7 +179,7 @@ class RecordedInterfaceIT {
                 .collect(Collectors.joining(" "));
     }
 
-    private void addFields(String command, Box.Result result) {
+    private void addFields(String command, LaunchedServer.Result result) {
         String text = result.out().isBlank() ? result.err() : result.out();
         try (var reader = Json.createReader(new StringReader(text))) {
             add(command + ": ", reader.readValue());

@@ -36,7 +36,7 @@ class RedisSwitchIT {
     private final List<Redis> servers = new ArrayList<>();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor();
-    private Box node;
+    private LaunchedServer node;
 
     @BeforeEach
     void start() throws Exception {
@@ -62,7 +62,7 @@ class RedisSwitchIT {
                 settings.append("awa.services.r" + i + "." + line + "\n");
             }
         }
-        node = new Box(home, "db-1").withoutDatabase();
+        node = new LaunchedServer(home, "db-1").withoutDatabase();
         Files.writeString(node.directory().resolve("awa.properties"), settings);
         node.start("--first").awaitServing();
         awaitPrimary();
@@ -114,12 +114,12 @@ class RedisSwitchIT {
         assertEquals(1, node.awa("services", "switch", "r1").code());
         assertSucceeds("action", "forget", "1");
 
-        await().atMost(Box.LONGEST).until(() -> follows(servers.get(1), servers.get(0)));
+        await().atMost(LaunchedServer.LONGEST).until(() -> follows(servers.get(1), servers.get(0)));
     }
 
     @Test
     void commandSaysThatItSkippedTheCheck() {
-        Box.Result result = node.awa("services", "switch", "r1", "--skip-replication-check");
+        LaunchedServer.Result result = node.awa("services", "switch", "r1", "--skip-replication-check");
 
         assertEquals(0, result.code(), result::toString);
         assertTrue(result.err().contains("replication was not checked"), result::toString);
@@ -141,14 +141,14 @@ class RedisSwitchIT {
 
     /** Waits until AWA shows all servers as running, and the two replicas follow the third one directly. */
     private Redis awaitPrimary() {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> node.awa("services", "status")
                                 .out()
                                 .lines()
                                 .filter(line -> line.contains(" running "))
                                 .count()
                         == 3);
-        return await().atMost(Box.LONGEST)
+        return await().atMost(LaunchedServer.LONGEST)
                 .until(this::findPrimary, Optional::isPresent)
                 .orElseThrow();
     }
@@ -168,7 +168,7 @@ class RedisSwitchIT {
     }
 
     private void assertSucceeds(String... command) {
-        Box.Result result = node.awa(command);
+        LaunchedServer.Result result = node.awa(command);
         assertEquals(0, result.code(), result::toString);
         assertEquals("", result.err());
     }

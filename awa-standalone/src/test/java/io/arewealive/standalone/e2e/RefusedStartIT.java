@@ -22,39 +22,39 @@ class RefusedStartIT {
     @TempDir
     private Path home;
 
-    private Box box;
+    private LaunchedServer server;
 
     @BeforeEach
     void prepare() {
-        box = new Box(home, "db-1").withoutDatabase();
+        server = new LaunchedServer(home, "db-1").withoutDatabase();
     }
 
     @AfterEach
     void close() {
-        box.close();
+        server.close();
     }
 
     @Test
     void reportsDataDirectoryThatIsNotWritable() throws Exception {
-        Files.createDirectory(box.data());
-        Files.setPosixFilePermissions(box.data(), PosixFilePermissions.fromString("r-xr-xr-x"));
+        Files.createDirectory(server.data());
+        Files.setPosixFilePermissions(server.data(), PosixFilePermissions.fromString("r-xr-xr-x"));
         try {
-            Box.Result refused = Launcher.run(box.directory(), unprivileged("server", "--first"));
+            LaunchedServer.Result refused = Launcher.run(server.directory(), unprivileged("server", "--first"));
 
             assertEquals(73, refused.code(), refused::toString);
             assertEquals(1, refused.err().lines().count(), refused::toString);
             assertTrue(refused.err().contains("data"), refused::toString);
         } finally {
-            Files.setPosixFilePermissions(box.data(), PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.setPosixFilePermissions(server.data(), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
 
     @Test
     void reportsAllConfigurationProblemsAtOnce() throws Exception {
         Files.writeString(
-                box.directory().resolve("cluster_info.json"),
+                server.directory().resolve("cluster_info.json"),
                 "{\"my_name\": \"a b\", \"my_host\": \"127.0.0.1\", \"my_port\": \"many\"}");
-        Files.writeString(box.directory().resolve("awa.properties"), """
+        Files.writeString(server.directory().resolve("awa.properties"), """
                 awa.voters.max=2
                 awa.nod.name=x
                 awa.lease=soon
@@ -72,24 +72,24 @@ class RefusedStartIT {
                 "awa.snmp.trap.nms.target (awa.properties:5)",
                 "awa.snmp.trap.nms.community");
 
-        Box.Result refused = box.awa("server", "--first");
+        LaunchedServer.Result refused = server.awa("server", "--first");
 
         assertEquals(78, refused.code(), refused::toString);
-        Box.Result checked = box.awa("config", "check");
+        LaunchedServer.Result checked = server.awa("config", "check");
         assertEquals(78, checked.code(), checked::toString);
         for (String problem : expected) {
             assertTrue(refused.err().contains(problem), () -> problem + " is missing in " + refused);
             assertTrue(checked.err().contains(problem), () -> problem + " is missing in " + checked);
         }
-        assertFalse(Files.exists(box.data()), "a failed start creates no files");
+        assertFalse(Files.exists(server.data()), "a failed start creates no files");
     }
 
     /** Runs in its own process, with the same heap as a server. */
     @Test
     void configCheckFindsStoreLargerThanHeap() throws Exception {
-        Files.writeString(box.directory().resolve("awa.properties"), "awa.kv.max-bytes=128MiB\n");
+        Files.writeString(server.directory().resolve("awa.properties"), "awa.kv.max-bytes=128MiB\n");
 
-        Box.Result checked = box.runInOwnProcess("config", "check");
+        LaunchedServer.Result checked = server.runInOwnProcess("config", "check");
 
         assertEquals(78, checked.code(), checked::toString);
         assertTrue(
@@ -100,29 +100,30 @@ class RefusedStartIT {
     @Test
     @Tag("A17")
     void statusNeedsNoWriteAccess() throws Exception {
-        box.start("--first").awaitServing();
-        Path run = box.data().resolve("run");
+        server.start("--first").awaitServing();
+        Path run = server.data().resolve("run");
         List<Path> closed = new ArrayList<>();
         try (Stream<Path> files = Files.list(run)) {
             files.forEach(closed::add);
         }
-        closed.addAll(List.of(run, box.data()));
+        closed.addAll(List.of(run, server.data()));
         Files.setPosixFilePermissions(run.resolve("operator.properties"), PosixFilePermissions.fromString("---------"));
         Files.setPosixFilePermissions(run, PosixFilePermissions.fromString("r-x------"));
-        Files.setPosixFilePermissions(box.data(), PosixFilePermissions.fromString("r-x------"));
+        Files.setPosixFilePermissions(server.data(), PosixFilePermissions.fromString("r-x------"));
         try {
-            Box.Result shown = Launcher.run(box.directory(), unprivileged("status"));
+            LaunchedServer.Result shown = Launcher.run(server.directory(), unprivileged("status"));
             assertEquals(0, shown.code(), shown::toString);
             assertTrue(shown.out().contains("Online"), shown::toString);
 
-            Box.Result json = Launcher.run(box.directory(), unprivileged("status", "--json"));
+            LaunchedServer.Result json = Launcher.run(server.directory(), unprivileged("status", "--json"));
             assertEquals(0, json.code(), json::toString);
             assertTrue(json.out().startsWith("{"), json::toString);
 
-            Box.Result edit = Launcher.run(box.directory(), unprivileged("node", "add", "x", "127.1.0.1", "7800"));
+            LaunchedServer.Result edit =
+                    Launcher.run(server.directory(), unprivileged("node", "add", "x", "127.1.0.1", "7800"));
             assertEquals(77, edit.code(), edit::toString);
         } finally {
-            Files.setPosixFilePermissions(box.data(), PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.setPosixFilePermissions(server.data(), PosixFilePermissions.fromString("rwxr-xr-x"));
             Files.setPosixFilePermissions(run, PosixFilePermissions.fromString("rwxr-x---"));
         }
     }

@@ -60,8 +60,8 @@ class RemoteDriverIT {
         Path program = Files.writeString(home.resolve("driver"), PROGRAM);
         assertTrue(program.toFile().setExecutable(true));
         Path clustd = Files.writeString(home.resolve("config.yml"), CLUSTD);
-        try (Boxes servers = Boxes.of(home, 3)) {
-            for (Box server : servers.boxes()) {
+        try (LaunchedCluster servers = LaunchedCluster.of(home, 3)) {
+            for (LaunchedServer server : servers.servers()) {
                 ProcessBuilder builder = Launcher.builder(
                         server.directory(),
                         List.of(),
@@ -78,28 +78,28 @@ class RemoteDriverIT {
                         .start());
             }
             String first = awaitLeader("");
-            box(servers, first).kill9();
+            server(servers, first).kill9();
             String second = awaitLeader(first);
             servers.restore(); // without a quorum, no other driver would take over
-            box(servers, second).signal("STOP");
+            server(servers, second).signal("STOP");
             try {
                 awaitLeader(second);
             } finally {
-                box(servers, second).signal("CONT");
+                server(servers, second).signal("CONT");
             }
             assertNeverTwoAtOnce();
         }
     }
 
-    private static Box box(Boxes servers, String name) {
-        return servers.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private static LaunchedServer server(LaunchedCluster servers, String name) {
+        return servers.servers().stream()
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Waits until a driver other than the former one was the last to start, and returns the name of its server. */
-    private String awaitLeader(String former) {
+    private String awaitLeader(String previous) {
         return await("another driver has started")
                 .atMost(Duration.ofMinutes(2))
                 .until(
@@ -108,7 +108,7 @@ class RemoteDriverIT {
                                 .reduce((earlier, later) -> later)
                                 .map(act -> act[2])
                                 .orElse(""),
-                        name -> !name.isEmpty() && !name.equals(former));
+                        name -> !name.isEmpty() && !name.equals(previous));
     }
 
     private void assertNeverTwoAtOnce() throws IOException {

@@ -24,26 +24,26 @@ class RenumberingIT {
 
     @Test
     void errorNamesBothSettingsAndTheNodeTableFollowsThem() throws IOException, InterruptedException {
-        try (Box box = new Box(home, "db-1").withoutDatabase()) {
-            Files.delete(box.directory().resolve("cluster_info.json"));
-            startAt(box, "127.0.0.1", "--first").awaitServing().stop();
+        try (LaunchedServer server = new LaunchedServer(home, "db-1").withoutDatabase()) {
+            Files.delete(server.directory().resolve("cluster_info.json"));
+            startAt(server, "127.0.0.1", "--first").awaitServing().stop();
 
-            assertNotEquals(0, startAt(box, LOST).awaitEnd(Box.LONGEST));
-            assertTrue(box.log().contains("awa.bind"), box::log);
-            assertTrue(box.log().contains("awa.node.host (now " + LOST + ")"), box::log);
+            assertNotEquals(0, startAt(server, LOST).awaitEnd(LaunchedServer.LONGEST));
+            assertTrue(server.log().contains("awa.bind"), server::log);
+            assertTrue(server.log().contains("awa.node.host (now " + LOST + ")"), server::log);
 
-            startAt(box, "127.0.0.2").awaitServing();
-            await().atMost(Box.LONGEST)
-                    .until(() -> box.awa("node", "list").out().contains("127.0.0.2"));
+            startAt(server, "127.0.0.2").awaitServing();
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> server.awa("node", "list").out().contains("127.0.0.2"));
         }
     }
 
-    private static Box startAt(Box box, String address, String... options) {
-        return box.startBy(
+    private static LaunchedServer startAt(LaunchedServer server, String address, String... options) {
+        return server.startBy(
                 List.of(
                         "env",
-                        "AWA_NODE_NAME=" + box.name(),
-                        "AWA_NODE_PORT=" + box.port(),
+                        "AWA_NODE_NAME=" + server.name(),
+                        "AWA_NODE_PORT=" + server.port(),
                         "AWA_SECURITY_INSECURE=true",
                         "AWA_BIND=" + address,
                         "AWA_NODE_HOST=" + address),

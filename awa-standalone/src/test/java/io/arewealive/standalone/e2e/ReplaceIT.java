@@ -45,9 +45,9 @@ class ReplaceIT {
     }
 
     private void replace(int size, int rounds, Duration every) throws Exception {
-        try (Boxes cluster = Boxes.of(home, size);
+        try (LaunchedCluster cluster = LaunchedCluster.of(home, size);
                 var journal = new Journal(home.resolve("acknowledged"))) {
-            List<Box> alive = new CopyOnWriteArrayList<>(cluster.boxes());
+            List<LaunchedServer> alive = new CopyOnWriteArrayList<>(cluster.servers());
             var writer = Writer.withPauses(alive, journal);
             var thread = new Thread(writer, "writer");
             thread.setDaemon(true);
@@ -57,19 +57,21 @@ class ReplaceIT {
                     long begin = System.nanoTime();
                     replaceOldest(alive, size + round);
                     long before = writer.acknowledged();
-                    await("writes continue").atMost(Box.LONGEST).until(() -> writer.acknowledged() > before + 2);
+                    await("writes continue")
+                            .atMost(LaunchedServer.LONGEST)
+                            .until(() -> writer.acknowledged() > before + 2);
                     await("the next round")
-                            .atMost(Box.LONGEST)
+                            .atMost(LaunchedServer.LONGEST)
                             .until(() -> System.nanoTime() - begin >= every.toNanos());
                 }
                 writer.stop();
-                thread.join(Box.LONGEST.toMillis());
+                thread.join(LaunchedServer.LONGEST.toMillis());
                 assertEquals(List.of(), watcher.violations());
                 assertTrue(watcher.checks() > 20 * rounds, () -> watcher.checks() + " checks");
                 assertHasAcknowledgedWrites(alive, writer);
             } finally {
                 writer.stop();
-                alive.forEach(Box::close);
+                alive.forEach(LaunchedServer::close);
             }
         }
     }
@@ -82,40 +84,40 @@ class ReplaceIT {
                 .findFirst();
     }
 
-    private void replaceOldest(List<Box> alive, int number) throws IOException, InterruptedException {
-        Box added = new Box(home, "db-" + number).withoutDatabase();
+    private void replaceOldest(List<LaunchedServer> alive, int number) throws IOException, InterruptedException {
+        LaunchedServer added = new LaunchedServer(home, "db-" + number).withoutDatabase();
         added.start("--join", alive.get(0).address()).awaitServing();
         await(added.name() + " is synced")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollInterval(POLL)
                 .ignoreExceptions()
                 .until(() -> isSynced(added));
         alive.add(added);
-        Box oldest = alive.remove(0);
+        LaunchedServer oldest = alive.remove(0);
         assertEquals(0, oldest.stop(), oldest::log);
-        await(oldest.name() + " can be deleted").atMost(Box.LONGEST).until(() -> {
-            Box.Result deleted = added.awa("node", "delete", oldest.name());
+        await(oldest.name() + " can be deleted").atMost(LaunchedServer.LONGEST).until(() -> {
+            LaunchedServer.Result deleted = added.awa("node", "delete", oldest.name());
             return deleted.code() == 0 || deleted.err().contains("no node has the name");
         });
     }
 
-    private static boolean isSynced(Box box) {
-        try (Server server = box.connect()) {
+    private static boolean isSynced(LaunchedServer node) {
+        try (Server server = node.connect()) {
             ClusterStatus status = server.refreshStatus(Duration.ofSeconds(1));
             return status.synced() && status.quorum();
         }
     }
 
     /** Asserts that every server has each acknowledged write at the version that the response named. */
-    static void assertHasAcknowledgedWrites(List<Box> alive, Writer writer) throws IOException {
+    static void assertHasAcknowledgedWrites(List<LaunchedServer> alive, Writer writer) throws IOException {
         List<Journal.Entry> entries = writer.entries();
         assertTrue(entries.size() > 20, entries::toString);
-        for (Box box : alive) {
-            await(box.name() + " has all writes")
-                    .atMost(Box.LONGEST)
-                    .until(() -> Picture.of(box).version()
+        for (LaunchedServer node : alive) {
+            await(node.name() + " has all writes")
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> Picture.of(node).version()
                             >= entries.get(entries.size() - 1).version());
-            Picture picture = Picture.of(box).assertConsistent(box.name());
+            Picture picture = Picture.of(node).assertConsistent(node.name());
             for (Journal.Entry entry : entries) {
                 assertEquals(
                         entry.commandId(),

@@ -116,7 +116,7 @@ class ReplacedInstancesIT {
         service.numbers().subList(0, 2).forEach(service::kill9);
         deployment.add(2);
 
-        await().atMost(Box.LONGEST).until(() -> logLines(service, "awa.discovery.recover=true") > 0);
+        await().atMost(LaunchedServer.LONGEST).until(() -> logLines(service, "awa.discovery.recover=true") > 0);
         assertEquals(0, logLines(service, "again as epoch"));
     }
 
@@ -140,7 +140,7 @@ class ReplacedInstancesIT {
 
         deployment.isolate(leader, leader % 3 + 1);
 
-        await().atMost(Box.LONGEST).until(() -> logLines(service, "again as epoch 2") == 1);
+        await().atMost(LaunchedServer.LONGEST).until(() -> logLines(service, "again as epoch 2") == 1);
         service.awaitRuns(2);
         deployment.heal();
         verify(service);
@@ -159,12 +159,12 @@ class ReplacedInstancesIT {
         int last = service.numbers().get(0);
         deployment.isolate(last, last);
         deployment.add(2);
-        await().atMost(Box.LONGEST).until(() -> service.awaitLeader() != last);
+        await().atMost(LaunchedServer.LONGEST).until(() -> service.awaitLeader() != last);
         deployment.heal();
         verify(service);
 
         service.numbers().forEach(number -> service.signal(number, "TERM"));
-        await().atMost(Box.LONGEST).until(() -> service.numbers().isEmpty());
+        await().atMost(LaunchedServer.LONGEST).until(() -> service.numbers().isEmpty());
         deployment.add(3);
 
         verify(service);
@@ -202,7 +202,8 @@ class ReplacedInstancesIT {
     }
 
     private static void assertNoWriteLost(Service service) {
-        await().atMost(Box.LONGEST).until(() -> service.acts().counted().size() > 100);
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> service.acts().counted().size() > 100);
         LeaderActions acts = service.acts();
         assertEquals(acts.counted().size(), Set.copyOf(acts.counted()).size(), "an acknowledged write was lost");
     }

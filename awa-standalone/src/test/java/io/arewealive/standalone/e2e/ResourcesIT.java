@@ -35,15 +35,16 @@ class ResourcesIT {
         writeFenceFile("wrong");
         String settings = "awa.lease=6s\nawa.packages.fence=" + home.resolve("fence.conf") + "\nawa.packages.watchdog="
                 + home.resolve("none") + "\n";
-        try (Boxes servers = Boxes.of(home, 3, server -> MarkerPackage.configure(server, home, settings))) {
-            Box viewer = servers.box(1);
+        try (LaunchedCluster servers =
+                LaunchedCluster.of(home, 3, server -> MarkerPackage.configure(server, home, settings))) {
+            LaunchedServer viewer = servers.server(1);
             awaitText(viewer, "status", "cannot be fenced from db-1");
             awaitText(viewer, "events", "login failed");
             awaitText(viewer, "doctor", "db-3 cannot be fenced");
             writeFenceFile("right");
             awaitText(viewer, "doctor", "the fence device of db-3 responds");
 
-            Box.Result refused = init(viewer, "db", agent.resources("disk prot=1"));
+            LaunchedServer.Result refused = init(viewer, "db", agent.resources("disk prot=1"));
             assertTrue(refused.code() != 0 && refused.err().contains("it has no parameter prot"), refused::toString);
             assertEquals(
                     0,
@@ -65,18 +66,18 @@ class ResourcesIT {
                     agent.runs("other", "db-3") && !agent.runs("disk", "db-2"), "a run is stopped as it was started");
             // AWA does not wait for the output of a successful start, so only the stop output is certain to be logged.
             await().atMost(Duration.ofMinutes(1))
-                    .until(servers.box(2)::log, log -> log.contains("db: INFO: stop with ***"));
-            assertFalse(servers.box(2).log().contains("with hidden"), servers.box(2)::log);
+                    .until(servers.server(2)::log, log -> log.contains("db: INFO: stop with ***"));
+            assertFalse(servers.server(2).log().contains("with hidden"), servers.server(2)::log);
 
             assertEquals(0, init(viewer, "web", agent.resources("web")).code());
             assertEquals(0, viewer.awa("package", "move", "web", "db-3").code());
             agent.on("db", "stop", "[ $AWA_NODE != db-3 ] || exit 1");
             agent.on("web", "stop", "[ $AWA_NODE != db-3 ] || exit 1");
-            servers.box(3).signal("STOP");
+            servers.server(3).signal("STOP");
             for (String name : List.of("db", "web")) {
                 await().atMost(Duration.ofMinutes(1)).until(() -> agent.runs(name, "db-1") || agent.runs(name, "db-2"));
             }
-            servers.box(3).kill9();
+            servers.server(3).kill9();
 
             assertEquals(List.of("db-3"), Files.readAllLines(home.resolve("fenced")));
             awaitText(viewer, "events", "has fenced db-3");
@@ -102,11 +103,11 @@ class ResourcesIT {
         return Files.writeString(home.resolve("packages/" + name + ".properties"), text);
     }
 
-    private Box.Result init(Box server, String name, String text) throws IOException {
+    private LaunchedServer.Result init(LaunchedServer server, String name, String text) throws IOException {
         return server.awa("package", "init", write(name, text).toString());
     }
 
-    private static void awaitText(Box server, String command, String expected) {
+    private static void awaitText(LaunchedServer server, String command, String expected) {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             String text = server.awa(command).out();
             assertTrue(text.contains(expected), text);

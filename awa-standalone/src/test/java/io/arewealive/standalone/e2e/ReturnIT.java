@@ -24,7 +24,7 @@ class ReturnIT {
     @TempDir
     private Path home;
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @AfterEach
     void close() {
@@ -38,34 +38,38 @@ class ReturnIT {
     @Tag("A14")
     @Tag("long")
     void showsUnsyncedTableUntilAnotherServerReturns() throws Exception {
-        cluster = Boxes.of(home, 3);
+        cluster = LaunchedCluster.of(home, 3);
         assertEquals(
                 0,
-                cluster.box(2).awa("node", "add", "spare", "127.1.0.9", "7800").code());
+                cluster.server(2)
+                        .awa("node", "add", "spare", "127.1.0.9", "7800")
+                        .code());
         awaitSameVersion(4);
-        cluster.boxes().forEach(Box::kill9);
+        cluster.servers().forEach(LaunchedServer::kill9);
 
-        Box single = cluster.box(3).start().awaitServing();
+        LaunchedServer single = cluster.server(3).start().awaitServing();
         JsonObject status = single.status();
         assertFalse(status.getBoolean("synced"), status::toString);
         assertFalse(status.getBoolean("quorum"), status::toString);
         assertEquals(4, status.getInt("version"), status::toString);
         assertEquals(4, status.getJsonArray("nodes").size(), status::toString);
-        Box.Result shown = single.awa("status");
+        LaunchedServer.Result shown = single.awa("status");
         assertEquals(2, shown.code(), shown::toString);
         assertTrue(shown.out().contains("NOT SYNCED"), shown::toString);
         try (Server server = single.connect()) {
             assertFalse(server.refreshStatus(Duration.ofMillis(200)).synced());
         }
-        Box.Result edit = single.awa("node", "delete", "spare");
+        LaunchedServer.Result edit = single.awa("node", "delete", "spare");
         assertEquals(106, edit.code(), edit::toString);
 
-        cluster.box(1).moveTo(Ports.free());
-        cluster.box(1).start().awaitServing();
-        await("synced again").atMost(Box.LONGEST).until(() -> single.status().getBoolean("synced"));
+        cluster.server(1).moveTo(Ports.free());
+        cluster.server(1).start().awaitServing();
+        await("synced again")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> single.status().getBoolean("synced"));
         await("the moved row")
-                .atMost(Box.LONGEST)
-                .until(() -> rowsOf("db-1", single).equals(cluster.box(1).address() + " "));
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> rowsOf("db-1", single).equals(cluster.server(1).address() + " "));
         assertEquals(4, single.status().getJsonArray("nodes").size());
     }
 
@@ -73,14 +77,15 @@ class ReturnIT {
     @Tag("A5")
     @Tag("long")
     void findsOnlyLiveServerOfFive() throws Exception {
-        cluster = Boxes.of(home, 2);
-        Box alive = cluster.box(1);
-        Box returning = cluster.box(2);
+        cluster = LaunchedCluster.of(home, 2);
+        LaunchedServer alive = cluster.server(1);
+        LaunchedServer returning = cluster.server(2);
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int[] ports = {Ports.free(), Ports.free(), silent.getLocalPort(), mute.getLocalPort()};
             for (int port : ports) {
-                Box.Result added = alive.awa("node", "add", "dead-" + port, "127.0.0.1", Integer.toString(port));
+                LaunchedServer.Result added =
+                        alive.awa("node", "add", "dead-" + port, "127.0.0.1", Integer.toString(port));
                 assertEquals(0, added.code(), added::toString);
             }
             awaitSameVersion(6);
@@ -90,7 +95,7 @@ class ReturnIT {
                 Instant started = Instant.now();
                 returning.start().awaitServing();
                 await("synced")
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> returning.status().getBoolean("synced"));
                 Duration taken = Duration.between(started, Instant.now());
                 assertTrue(taken.toSeconds() < 60, taken::toString);
@@ -100,19 +105,19 @@ class ReturnIT {
     }
 
     private void awaitSameVersion(long version) {
-        cluster.boxes()
-                .forEach(box -> await(box.name() + " at " + version)
-                        .atMost(Box.LONGEST)
+        cluster.servers()
+                .forEach(host -> await(host.name() + " at " + version)
+                        .atMost(LaunchedServer.LONGEST)
                         .ignoreExceptions()
                         .during(Duration.ofSeconds(1))
                         .until(() -> {
-                            try (Server server = box.connect()) {
+                            try (Server server = host.connect()) {
                                 return server.nodes().version() == version;
                             }
                         }));
     }
 
-    private static String rowsOf(String name, Box viewer) {
+    private static String rowsOf(String name, LaunchedServer viewer) {
         var rows = new StringBuilder();
         viewer.status().getJsonArray("nodes").getValuesAs(JsonObject.class).stream()
                 .filter(node -> node.getString("name").equals(name))

@@ -36,11 +36,11 @@ class RollbackIT {
     @TempDir
     private Path home;
 
-    private final List<Box> nodes = new ArrayList<>();
+    private final List<LaunchedServer> nodes = new ArrayList<>();
 
     /** Starts a node from a distribution, without waiting for it. */
     private interface Starter {
-        void start(Box node, Path distribution) throws Exception;
+        void start(LaunchedServer node, Path distribution) throws Exception;
     }
 
     @BeforeAll
@@ -50,14 +50,14 @@ class RollbackIT {
 
     @AfterEach
     void killNodes() {
-        nodes.forEach(Box::close);
+        nodes.forEach(LaunchedServer::close);
     }
 
     /** Jobs and locks need Java code, so an application joins the servers. */
     @Test
     void serversKeepTheirData() throws Throwable {
         addNodes("db-1", "db-2", "db-3", "web-1");
-        Box first = nodes.get(0);
+        LaunchedServer first = nodes.get(0);
         Starter starter = (node, distribution) -> {
             if (node.name().equals("web-1")) {
                 startApplication(node, distribution, first.address());
@@ -101,9 +101,9 @@ class RollbackIT {
     }
 
     private void upgradeAndRollBack(Starter starter, Executable snapshot) throws Throwable {
-        Box first = nodes.get(0);
+        LaunchedServer first = nodes.get(0);
         try (var workload = new RollbackWorkload(home)) {
-            for (Box node : nodes) {
+            for (LaunchedServer node : nodes) {
                 workload.configure(node);
             }
             start(nodes, starter, previous);
@@ -127,8 +127,9 @@ class RollbackIT {
     }
 
     private void replaceAll(Starter starter, Path distribution, boolean isRolling) throws Exception {
-        List<List<Box>> batches = isRolling ? nodes.stream().map(List::of).toList() : List.of(nodes);
-        for (List<Box> batch : batches) {
+        List<List<LaunchedServer>> batches =
+                isRolling ? nodes.stream().map(List::of).toList() : List.of(nodes);
+        for (List<LaunchedServer> batch : batches) {
             for (int i = batch.size() - 1; i >= 0; i--) {
                 batch.get(i).stop();
             }
@@ -136,15 +137,15 @@ class RollbackIT {
         }
     }
 
-    private void start(List<Box> batch, Starter starter, Path distribution) throws Exception {
-        for (Box node : batch) {
+    private void start(List<LaunchedServer> batch, Starter starter, Path distribution) throws Exception {
+        for (LaunchedServer node : batch) {
             starter.start(node, distribution);
         }
-        for (Box node : nodes) {
+        for (LaunchedServer node : nodes) {
             eventually(() -> {
                 // While the directory is missing, a command without this option would find another node.
                 run(node, "log", "noop", "--data", node.data().toString());
-                Box.Result status = node.awa("status");
+                LaunchedServer.Result status = node.awa("status");
                 assertTrue(status.out().contains(nodes.size() + " of " + nodes.size() + " online"), status::toString);
             });
         }
@@ -152,11 +153,11 @@ class RollbackIT {
 
     private void addNodes(String... names) {
         for (String name : names) {
-            nodes.add(new Box(home, name));
+            nodes.add(new LaunchedServer(home, name));
         }
     }
 
-    private static void startApplication(Box node, Path distribution, String peers) throws Exception {
+    private static void startApplication(LaunchedServer node, Path distribution, String peers) throws Exception {
         String classPath = String.join(
                 ":",
                 distribution + "/lib/*",

@@ -29,7 +29,7 @@ final class RollbackWorkload implements AutoCloseable {
         this.disk = new MarkerPackage(home, "disk");
     }
 
-    void configure(Box node) throws IOException {
+    void configure(LaunchedServer node) throws IOException {
         Path packages = Files.createDirectories(home.resolve("packages"));
         Files.writeString(node.directory().resolve("awa.properties"), """
                 awa.lease=10s
@@ -44,7 +44,7 @@ final class RollbackWorkload implements AutoCloseable {
                 """.formatted(packages, chat.url(), home));
     }
 
-    void create(Box node) throws IOException {
+    void create(LaunchedServer node) throws IOException {
         run(node, "package", "init", disk.write());
         eventually(() -> run(node, "schedule", "run", "report"));
         eventually(() -> run(node, "schedule", "run", "take-lock"));
@@ -60,7 +60,7 @@ final class RollbackWorkload implements AutoCloseable {
     }
 
     /** Waits until a write and a run of each frequent job have succeeded. */
-    void assertProgress(Box node) throws IOException {
+    void assertProgress(LaunchedServer node) throws IOException {
         keys++;
         eventually(() -> run(node, "kv", "set", "app/" + keys, "value " + keys));
         for (String job : RollbackApplication.FREQUENT_JOBS) {
@@ -69,7 +69,7 @@ final class RollbackWorkload implements AutoCloseable {
         }
     }
 
-    void assertIntact(Box node) {
+    void assertIntact(LaunchedServer node) {
         eventually(() -> {
             for (int key = 1; key <= keys; key++) {
                 assertEquals("value " + key + "\n", run(node, "kv", "get", "app/" + key));
@@ -87,7 +87,7 @@ final class RollbackWorkload implements AutoCloseable {
     }
 
     /** Continues the work that the other release began, and checks that nothing ran twice. */
-    void finish(Box node) throws IOException {
+    void finish(LaunchedServer node) throws IOException {
         Files.createFile(home.resolve("repaired"));
         run(
                 node,
@@ -135,14 +135,14 @@ final class RollbackWorkload implements AutoCloseable {
         return Files.exists(home.resolve(file)) ? Files.readAllLines(home.resolve(file)) : List.of();
     }
 
-    static String run(Box node, String... command) {
-        Box.Result result = node.awa(command);
+    static String run(LaunchedServer node, String... command) {
+        LaunchedServer.Result result = node.awa(command);
         assertEquals(0, result.code(), () -> String.join(" ", command) + ": " + result + node.log());
         return result.out();
     }
 
     static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(300))
                 .untilAsserted(assertion);

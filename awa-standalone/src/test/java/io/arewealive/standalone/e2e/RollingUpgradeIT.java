@@ -51,7 +51,7 @@ class RollingUpgradeIT {
     @TempDir
     private Path home;
 
-    private final List<Box> boxes = new ArrayList<>();
+    private final List<LaunchedServer> servers = new ArrayList<>();
     private int written;
 
     @BeforeParameterizedClassInvocation
@@ -62,32 +62,33 @@ class RollingUpgradeIT {
     /** After the installation of a new version, its commands meet the server that has not been restarted yet. */
     @Test
     void newCommandsWorkAtEarlierServerOrSayThatItIsTooOld() throws Exception {
-        try (Box box = new Box(home, "db-1")) {
-            MarkerPackage.configure(box, home, "");
-            earlier.start(box, box);
+        try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
+            MarkerPackage.configure(server, home, "");
+            earlier.start(server, server);
             var disk = new MarkerPackage(home, "disk");
 
-            assertDone(box.awa("package", "init", disk.write("stop_timeout=3")));
-            disk.awaitState(box, "running on db-1");
-            assertDone(box.awa("package", "init", disk.write("stop_timeout=4")));
-            assertDone(box.awa("package", "stop", "disk"));
-            disk.awaitState(box, "halted .*");
-            assertDone(box.awa("package", "run", "disk"));
-            assertDone(box.awa("package", "move", "disk", "db-1", "--once"));
-            assertDone(box.awa("package", "delete", "disk"));
-            disk.awaitState(box, "");
+            assertDone(server.awa("package", "init", disk.write("stop_timeout=3")));
+            disk.awaitState(server, "running on db-1");
+            assertDone(server.awa("package", "init", disk.write("stop_timeout=4")));
+            assertDone(server.awa("package", "stop", "disk"));
+            disk.awaitState(server, "halted .*");
+            assertDone(server.awa("package", "run", "disk"));
+            assertDone(server.awa("package", "move", "disk", "db-1", "--once"));
+            assertDone(server.awa("package", "delete", "disk"));
+            disk.awaitState(server, "");
 
             if (!commit.equals(PROTOCOL_2)) {
                 return;
             }
-            for (Box.Result refused : List.of(box.awa("keys", "renew"), box.awa("join-token", "create"))) {
+            for (LaunchedServer.Result refused :
+                    List.of(server.awa("keys", "renew"), server.awa("join-token", "create"))) {
                 assertEquals(1, refused.code(), refused::toString);
                 assertTrue(refused.err().contains("the server on db-1 is too old for"), refused::toString);
             }
         }
     }
 
-    private static void assertDone(Box.Result result) {
+    private static void assertDone(LaunchedServer.Result result) {
         assertEquals(0, result.code(), result::toString);
     }
 
@@ -96,17 +97,17 @@ class RollingUpgradeIT {
     void losesNoWriteDuringRollingUpgrade(boolean tls) throws Exception {
         try {
             for (int i = 1; i <= NODES; i++) {
-                boxes.add(new Box(home, "db-" + i));
+                servers.add(new LaunchedServer(home, "db-" + i));
             }
-            for (Box box : boxes) {
+            for (LaunchedServer server : servers) {
                 if (tls) {
-                    createKeys(box);
+                    createKeys(server);
                 }
-                earlier.start(box, boxes.get(0));
+                earlier.start(server, servers.get(0));
             }
             awaitAllOnline();
 
-            for (Box next : boxes) {
+            for (LaunchedServer next : servers) {
                 write(WRITES_BETWEEN);
                 next.stop();
                 next.start().awaitServing();
@@ -117,7 +118,7 @@ class RollingUpgradeIT {
 
             assertAllHaveTheWrites();
         } finally {
-            boxes.forEach(Box::close);
+            servers.forEach(LaunchedServer::close);
         }
     }
 
@@ -127,31 +128,31 @@ class RollingUpgradeIT {
         Path backup = home.resolve("before.backup");
         try {
             for (int i = 1; i <= NODES; i++) {
-                boxes.add(new Box(home, "db-" + i));
-                earlier.start(boxes.get(i - 1), boxes.get(0));
-                Files.writeString(boxes.get(i - 1).directory().resolve("awa.properties"), "awa.lease=10s\n");
+                servers.add(new LaunchedServer(home, "db-" + i));
+                earlier.start(servers.get(i - 1), servers.get(0));
+                Files.writeString(servers.get(i - 1).directory().resolve("awa.properties"), "awa.lease=10s\n");
             }
             awaitAllOnline();
             write(NODES);
-            assertDone(earlier.awa(boxes.get(0), "backup", backup.toString()));
+            assertDone(earlier.awa(servers.get(0), "backup", backup.toString()));
 
-            List<Box> allButOne = boxes.subList(0, NODES - 1);
-            replace(allButOne, box -> box.start().awaitServing());
+            List<LaunchedServer> allButOne = servers.subList(0, NODES - 1);
+            replace(allButOne, server -> server.start().awaitServing());
             replace(allButOne, earlier::startWith);
             assertAllHaveTheWrites();
 
-            replace(boxes, box -> box.start().awaitServing());
-            for (Box box : boxes) {
-                box.stop();
-                Files.move(box.data(), box.directory().resolve("upgraded"));
+            replace(servers, server -> server.start().awaitServing());
+            for (LaunchedServer server : servers) {
+                server.stop();
+                Files.move(server.data(), server.directory().resolve("upgraded"));
             }
-            assertDone(earlier.awa(boxes.get(0), "restore", backup.toString()));
-            earlier.startWith(boxes.get(0));
-            boxes.subList(1, NODES).forEach(box -> earlier.start(box, boxes.get(0)));
+            assertDone(earlier.awa(servers.get(0), "restore", backup.toString()));
+            earlier.startWith(servers.get(0));
+            servers.subList(1, NODES).forEach(server -> earlier.start(server, servers.get(0)));
             written = NODES;
             assertAllHaveTheWrites();
         } finally {
-            boxes.forEach(Box::close);
+            servers.forEach(LaunchedServer::close);
         }
     }
 
@@ -159,20 +160,20 @@ class RollingUpgradeIT {
     void upgradeRaisesNoAlertButACrashUnderTheEarlierLeaderRaisesOne() throws Exception {
         try (var chat = new WebhookServer()) {
             for (int i = 1; i <= NODES; i++) {
-                boxes.add(new Box(home, "db-" + i));
-                earlier.start(boxes.get(i - 1), boxes.get(0));
+                servers.add(new LaunchedServer(home, "db-" + i));
+                earlier.start(servers.get(i - 1), servers.get(0));
             }
             awaitAllOnline();
-            Consumer<Box> withReceiver = box -> startWithReceiver(box, chat.url());
-            replace(boxes.subList(1, NODES), withReceiver);
+            Consumer<LaunchedServer> withReceiver = server -> startWithReceiver(server, chat.url());
+            replace(servers.subList(1, NODES), withReceiver);
 
-            boxes.get(2).kill9();
+            servers.get(2).kill9();
             awaitAlerts(chat, 1);
-            boxes.get(2).start().awaitServing();
+            servers.get(2).start().awaitServing();
             awaitAlerts(chat, 2);
 
-            replace(boxes.subList(0, 1), earlier::startWith);
-            Box.Result events = earlier.awa(boxes.get(0), "events");
+            replace(servers.subList(0, 1), earlier::startWith);
+            LaunchedServer.Result events = earlier.awa(servers.get(0), "events");
             assertEquals(
                     1,
                     events.out()
@@ -180,55 +181,57 @@ class RollingUpgradeIT {
                             .filter(line -> line.contains("critical"))
                             .count(),
                     events::toString);
-            replace(boxes.subList(0, 1), withReceiver);
+            replace(servers.subList(0, 1), withReceiver);
             assertEquals(List.of("raised node-offline db-3", "cleared node-offline db-3"), chat.alerts());
         } finally {
-            boxes.forEach(Box::close);
+            servers.forEach(LaunchedServer::close);
         }
     }
 
     private void awaitAlerts(WebhookServer chat, int count) {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .untilAsserted(() -> assertTrue(
                         chat.alerts().size() >= count,
-                        () -> chat.alerts() + "\n" + boxes.get(1).log()));
+                        () -> chat.alerts() + "\n" + servers.get(1).log()));
     }
 
-    private static void startWithReceiver(Box box, String url) {
+    private static void startWithReceiver(LaunchedServer server, String url) {
         try {
             Path file = Files.writeString(
-                    box.directory().resolve("awa.properties"),
+                    server.directory().resolve("awa.properties"),
                     "awa.receivers.ops.kind=webhook\nawa.receivers.ops.url=" + url);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        box.start().awaitServing();
+        server.start().awaitServing();
     }
 
-    private void replace(List<Box> some, Consumer<Box> start) throws Exception {
-        for (Box box : some) {
-            box.stop();
-            start.accept(box);
+    private void replace(List<LaunchedServer> some, Consumer<LaunchedServer> start) throws Exception {
+        for (LaunchedServer server : some) {
+            server.stop();
+            start.accept(server);
             awaitAllOnline();
             write(NODES);
         }
     }
 
     private void assertAllHaveTheWrites() {
-        for (Box box : boxes) {
-            await().atMost(Box.LONGEST)
+        for (LaunchedServer server : servers) {
+            await().atMost(LaunchedServer.LONGEST)
                     .untilAsserted(() -> assertEquals(
-                            written, box.awa("kv", "list", "app").out().lines().count()));
+                            written,
+                            server.awa("kv", "list", "app").out().lines().count()));
         }
     }
 
-    private void assertLongLeaseNeedsAllNodes(Box upgraded) {
-        if (!WITHOUT_LONG_LEASES.contains(commit) || upgraded.equals(boxes.get(NODES - 1))) {
-            await().atMost(Box.LONGEST).untilAsserted(() -> assertDone(upgraded.awa("kv", "lease", "grant", "25h")));
+    private void assertLongLeaseNeedsAllNodes(LaunchedServer upgraded) {
+        if (!WITHOUT_LONG_LEASES.contains(commit) || upgraded.equals(servers.get(NODES - 1))) {
+            await().atMost(LaunchedServer.LONGEST)
+                    .untilAsserted(() -> assertDone(upgraded.awa("kv", "lease", "grant", "25h")));
             return;
         }
-        Box.Result result = await().atMost(Box.LONGEST)
+        LaunchedServer.Result result = await().atMost(LaunchedServer.LONGEST)
                 .until(() -> upgraded.awa("kv", "lease", "grant", "25h"), each -> !RETRYABLE.contains(each.code()));
         assertTrue(result.err().contains("runs an older version of AWA"), result::toString);
     }
@@ -237,39 +240,39 @@ class RollingUpgradeIT {
     private void write(int count) {
         for (int i = 0; i < count; i++) {
             written++;
-            Box box = boxes.get(i % NODES);
+            LaunchedServer server = servers.get(i % NODES);
             String[] command = {"kv", "set", "app/" + written, "value " + written};
-            await().atMost(Box.LONGEST).until(() -> {
-                Box.Result result = written % 2 == 0 ? box.awa(command) : earlier.awa(box, command);
+            await().atMost(LaunchedServer.LONGEST).until(() -> {
+                LaunchedServer.Result result = written % 2 == 0 ? server.awa(command) : earlier.awa(server, command);
                 assertTrue(result.code() == 0 || RETRYABLE.contains(result.code()), result::toString);
                 return result.code() == 0;
             });
         }
     }
 
-    private void createKeys(Box box) throws IOException {
-        Box first = boxes.get(0);
-        Box.Result made = box.equals(first)
-                ? earlier.awa(box, "init", "--cluster", "orders", "--name", box.name(), "--host", "127.0.0.1")
+    private void createKeys(LaunchedServer server) throws IOException {
+        LaunchedServer first = servers.get(0);
+        LaunchedServer.Result made = server.equals(first)
+                ? earlier.awa(server, "init", "--cluster", "orders", "--name", server.name(), "--host", "127.0.0.1")
                 : earlier.awa(
-                        box,
+                        server,
                         "init",
                         "--from",
                         first.directory().toString(),
                         "--name",
-                        box.name(),
+                        server.name(),
                         "--host",
                         "127.0.0.1");
         assertEquals(0, made.code(), made::toString);
         Files.writeString(
-                box.directory().resolve("node.properties"),
-                "awa.node.name=" + box.name() + "\nawa.node.host=127.0.0.1\nawa.node.port=" + box.port() + "\n");
+                server.directory().resolve("node.properties"),
+                "awa.node.name=" + server.name() + "\nawa.node.host=127.0.0.1\nawa.node.port=" + server.port() + "\n");
     }
 
     private void awaitAllOnline() {
-        for (Box box : boxes) {
-            await().atMost(Box.LONGEST)
-                    .until(() -> box.status().getJsonObject("summary").getInt("online") == NODES);
+        for (LaunchedServer server : servers) {
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> server.status().getJsonObject("summary").getInt("online") == NODES);
         }
     }
 }

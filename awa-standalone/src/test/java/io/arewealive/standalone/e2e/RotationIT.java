@@ -36,35 +36,37 @@ class RotationIT {
     @Test
     @Tag("long") // KeysIT in awa-core tests the same within one process
     void renewsKeysWithoutOutageAndRejectsOldKeys() throws Exception {
-        try (Boxes cluster = Boxes.withKeys(home, 3, number -> LONG_TIMEOUT);
+        try (LaunchedCluster cluster = LaunchedCluster.withKeys(home, 3, number -> LONG_TIMEOUT);
                 var journal = new Journal(home.resolve("acknowledged"));
-                var late = new Box(home, "db-4")) {
-            Box first = cluster.box(1);
+                var late = new LaunchedServer(home, "db-4")) {
+            LaunchedServer first = cluster.server(1);
             copyKeys(first, late);
             ClusterStatus before = status(first);
             List<Long> events = lastEvents(cluster);
-            var writer = Writer.withPauses(cluster.boxes(), journal);
+            var writer = Writer.withPauses(cluster.servers(), journal);
             var thread = new Thread(writer, "writer");
             thread.setDaemon(true);
             thread.start();
-            try (Watcher watcher = Watcher.start(cluster.boxes(), now -> difference(before, now))) {
+            try (Watcher watcher = Watcher.start(cluster.servers(), now -> difference(before, now))) {
                 for (int stage = 1; stage <= 3; stage++) {
                     renewKeys(cluster, stage);
                     long acknowledged = writer.acknowledged();
-                    await("writes continue").atMost(Box.LONGEST).until(() -> writer.acknowledged() > acknowledged + 5);
+                    await("writes continue")
+                            .atMost(LaunchedServer.LONGEST)
+                            .until(() -> writer.acknowledged() > acknowledged + 5);
                 }
                 await("one side of each of the three connections has reconnected")
-                        .atMost(Box.LONGEST)
-                        .until(() -> cluster.boxes().stream()
-                                        .mapToLong(box -> linesWith(box, "its certificates are no longer trusted"))
+                        .atMost(LaunchedServer.LONGEST)
+                        .until(() -> cluster.servers().stream()
+                                        .mapToLong(node -> linesWith(node, "its certificates are no longer trusted"))
                                         .sum()
                                 >= 3);
                 late.start("--join", first.address());
                 await("the server with the old keys is rejected")
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> first.awa("status").out().contains("keys: "));
                 writer.stop();
-                thread.join(Box.LONGEST.toMillis());
+                thread.join(LaunchedServer.LONGEST.toMillis());
 
                 assertEquals(List.of(), watcher.violations(), () -> logs(cluster));
                 assertTrue(watcher.checks() > 100, () -> watcher.checks() + " checks");
@@ -76,7 +78,7 @@ class RotationIT {
     }
 
     /** Copies all files of the cluster's keys, as they are before the renewal. */
-    private static void copyKeys(Box from, Box to) throws IOException {
+    private static void copyKeys(LaunchedServer from, LaunchedServer to) throws IOException {
         try (Stream<Path> files = Files.list(from.directory())) {
             for (Path file : files.filter(each -> each.getFileName().toString().startsWith("cluster."))
                     .toList()) {
@@ -85,31 +87,31 @@ class RotationIT {
         }
     }
 
-    private static void renewKeys(Boxes cluster, int stage) throws IOException {
-        Box first = cluster.box(1);
-        Box.Result renewed = first.awa("init", "--renew");
+    private static void renewKeys(LaunchedCluster cluster, int stage) throws IOException {
+        LaunchedServer first = cluster.server(1);
+        LaunchedServer.Result renewed = first.awa("init", "--renew");
         assertEquals(0, renewed.code(), renewed::toString);
         assertTrue(renewed.out().contains("stage " + stage + " of 3"), renewed::toString);
-        for (Box other : cluster.boxes().subList(1, 3)) {
+        for (LaunchedServer other : cluster.servers().subList(1, 3)) {
             Files.copy(
                     first.directory().resolve(KEYS),
                     other.directory().resolve(KEYS),
                     StandardCopyOption.COPY_ATTRIBUTES,
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        for (Box box : cluster.boxes()) {
-            await(box.name() + " has reached stage " + stage)
-                    .atMost(Box.LONGEST)
-                    .until(() -> linesWith(box, KEYS + " was read again") == stage);
+        for (LaunchedServer node : cluster.servers()) {
+            await(node.name() + " has reached stage " + stage)
+                    .atMost(LaunchedServer.LONGEST)
+                    .until(() -> linesWith(node, KEYS + " was read again") == stage);
         }
     }
 
-    private static long linesWith(Box box, String text) {
-        return box.log().lines().filter(line -> line.contains(text)).count();
+    private static long linesWith(LaunchedServer node, String text) {
+        return node.log().lines().filter(line -> line.contains(text)).count();
     }
 
-    private static String logs(Boxes cluster) {
-        return cluster.boxes().stream().map(Box::log).collect(Collectors.joining("\n"));
+    private static String logs(LaunchedCluster cluster) {
+        return cluster.servers().stream().map(LaunchedServer::log).collect(Collectors.joining("\n"));
     }
 
     private static Optional<String> difference(ClusterStatus before, ClusterStatus now) {
@@ -124,10 +126,10 @@ class RotationIT {
                         + now.quorum() + " voters " + now.voters() + " " + now.summary());
     }
 
-    private static List<Long> lastEvents(Boxes cluster) {
-        return cluster.boxes().stream()
-                .map(box -> {
-                    try (Server server = box.connect()) {
+    private static List<Long> lastEvents(LaunchedCluster cluster) {
+        return cluster.servers().stream()
+                .map(node -> {
+                    try (Server server = node.connect()) {
                         return server.events().since(EventStream.LOCAL, 0, 1_000).stream()
                                 .filter(event -> event.type() == EventType.NODE_STATUS)
                                 .mapToLong(Event::number)
@@ -138,8 +140,8 @@ class RotationIT {
                 .toList();
     }
 
-    private static ClusterStatus status(Box box) {
-        try (Server server = box.connect()) {
+    private static ClusterStatus status(LaunchedServer node) {
+        try (Server server = node.connect()) {
             return server.status();
         }
     }

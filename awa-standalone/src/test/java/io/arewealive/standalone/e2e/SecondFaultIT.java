@@ -42,19 +42,19 @@ class SecondFaultIT {
     @TempDir
     private static Path home;
 
-    private static Boxes servers;
-    private static Box operator;
-    private static Box holder;
+    private static LaunchedCluster servers;
+    private static LaunchedServer operator;
+    private static LaunchedServer holder;
 
     private final List<MarkerPackage> packages = new ArrayList<>();
     private List<Long> suspended = List.of();
 
     @BeforeAll
     static void start() {
-        servers = Boxes.of(
-                home, 3, box -> MarkerPackage.configure(box, home, box.name().equals("db-3") ? HOOK : ""));
-        operator = servers.box(1);
-        holder = servers.box(3);
+        servers = LaunchedCluster.of(
+                home, 3, node -> MarkerPackage.configure(node, home, node.name().equals("db-3") ? HOOK : ""));
+        operator = servers.server(1);
+        holder = servers.server(3);
     }
 
     @AfterAll
@@ -85,7 +85,7 @@ class SecondFaultIT {
         disk.set("fence-fails");
 
         suspendHost();
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> disk.calls("fence db-3 .*").size() > 1
                         || disk.calls("start .*").size() > 1);
 
@@ -103,7 +103,7 @@ class SecondFaultIT {
     void rebootDuringMaintenanceCausesNoFence() throws Exception {
         MarkerPackage disk = running("rebooted", "stop_timeout=1");
         awa("maintenance", "on", "rebooted");
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() ->
                         operator.awa("package", "explain", "rebooted").out().contains("candidates  db-3\n"));
 
@@ -124,7 +124,7 @@ class SecondFaultIT {
 
         define(disk, "stop_timeout=100");
         disk.awaitState(operator, "(starting|running) on db-3");
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> events("warning.*found is not stopped on db-2") == 1 || disk.has("on.db-3"));
         disk.clear("next-stop-waits");
         disk.clear("stop-waits");
@@ -138,14 +138,15 @@ class SecondFaultIT {
     void programStartedDuringMaintenanceIsStoppedBeforeTheRestart() throws Exception {
         MarkerPackage disk = running("manual", "pace=1", "restarts=1");
         awa("maintenance", "on", "manual");
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> operator.awa("package", "explain", "manual").out().contains("candidates  db-3\n"));
         disk.clear("on.db-3");
         disk.set("on.db-2");
 
         awa("maintenance", "off", "manual");
 
-        await().atMost(Box.LONGEST).until(() -> disk.calls("start .*").size() == 2);
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> disk.calls("start .*").size() == 2);
         assertEquals(List.of("stopped db-2"), disk.calls("stopped db-2|twice"));
     }
 
@@ -161,7 +162,7 @@ class SecondFaultIT {
         signalSuspended("CONT");
 
         disk.awaitState(operator, "degraded on db-[12]");
-        Box.Result status = operator.awa("status");
+        LaunchedServer.Result status = operator.awa("status");
         assertNotEquals(0, status.code());
         assertTrue(status.out().contains("and may also run on db-3"), status::toString);
         assertEquals(1, events("critical.*double runs on db-[12], and may also run on db-3"));
@@ -177,7 +178,7 @@ class SecondFaultIT {
         powerOff(disk);
         disk.awaitState(operator, "blocked on db-3");
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> operator.awa("node", "delete", "db-3").code() == 0);
         Files.move(holder.data(), holder.directory().resolve("lost"));
         holder.start("--join", operator.address());
@@ -198,13 +199,14 @@ class SecondFaultIT {
         database.set("next-stop-waits");
 
         holder.kill9();
-        await().atMost(Box.LONGEST).until(() -> database.has("stop-waits"));
+        await().atMost(LaunchedServer.LONGEST).until(() -> database.has("stop-waits"));
         servers.restore();
 
         assertEquals(List.of("start db-3"), files.calls(".*"));
         assertEquals(List.of("start db-3", "stopping db-3"), database.calls(".*"));
         database.clear("stop-waits");
-        await().atMost(Box.LONGEST).until(() -> database.calls("start .*").size() == 2);
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> database.calls("start .*").size() == 2);
         assertEquals(List.of("stopped db-3"), files.calls("stopped .*|twice|fence .*"));
         assertEquals(List.of("stopped db-3"), database.calls("stopped .*|twice|fence .*"));
         assertEquals(0, events("(warning|critical).* (files|database) "));
@@ -216,10 +218,10 @@ class SecondFaultIT {
         disk.set("next-stop-waits");
 
         var deleted = CompletableFuture.supplyAsync(() -> operator.awa("package", "delete", "slow"));
-        await().atMost(Box.LONGEST).during(Duration.ofSeconds(7)).until(() -> disk.has("stop-waits"));
+        await().atMost(LaunchedServer.LONGEST).during(Duration.ofSeconds(7)).until(() -> disk.has("stop-waits"));
         disk.clear("stop-waits");
 
-        Box.Result result = deleted.get(1, TimeUnit.MINUTES);
+        LaunchedServer.Result result = deleted.get(1, TimeUnit.MINUTES);
         assertEquals(0, result.code(), result::toString);
         packages.remove(disk);
         assertEquals(List.of("stopped db-3"), disk.calls("stopped .*"));
@@ -229,30 +231,32 @@ class SecondFaultIT {
     @Tag("C6")
     void hookIsStoppedAfterAPauseDuringItsStart() throws Exception {
         Path calls = holder.directory().resolve("hook");
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .ignoreExceptions()
                 .until(() -> Files.readString(calls).endsWith("start\n"));
         Files.writeString(holder.directory().resolve("start-waits"), "");
         Files.writeString(calls, "");
         pauseUntilLeaseEnds();
-        await().atMost(Box.LONGEST).untilAsserted(() -> assertEquals("stop\nstart\n", Files.readString(calls)));
+        await().atMost(LaunchedServer.LONGEST)
+                .untilAsserted(() -> assertEquals("stop\nstart\n", Files.readString(calls)));
 
         pauseUntilLeaseEnds();
 
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .untilAsserted(() -> assertEquals("stop\nstart\nstop\nstart\n", Files.readString(calls)));
         Files.writeString(holder.directory().resolve("stop-fails"), "");
         holder.stop();
         assertEquals(
                 "stop\nstart\n".repeat(2) + "stop\n", Files.readString(calls).replaceAll("(stop\n)+$", "stop\n"));
-        await().atMost(Box.LONGEST).until(() -> events("critical.*driver proxy on db-3: it could not be stopped") == 1);
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> events("critical.*driver proxy on db-3: it could not be stopped") == 1);
     }
 
     private static void pauseUntilLeaseEnds() throws Exception {
         holder.signal("STOP");
         try {
-            await().atMost(Box.LONGEST).until(() -> {
-                Box.Result holders = operator.awa("kv", "list", "awa/leadership");
+            await().atMost(LaunchedServer.LONGEST).until(() -> {
+                LaunchedServer.Result holders = operator.awa("kv", "list", "awa/leadership");
                 return holders.code() == 0 && !holders.out().contains("proxy");
             });
         } finally {
@@ -289,7 +293,7 @@ class SecondFaultIT {
     private void powerOff(MarkerPackage disk) throws Exception {
         suspendHost();
         signalSuspended("KILL");
-        holder.awaitEnd(Box.LONGEST);
+        holder.awaitEnd(LaunchedServer.LONGEST);
         disk.clear("on.db-3");
     }
 
@@ -307,7 +311,7 @@ class SecondFaultIT {
     }
 
     private static void awa(String... arguments) {
-        Box.Result result = operator.awa(arguments);
+        LaunchedServer.Result result = operator.awa(arguments);
         assertEquals(0, result.code(), result::toString);
     }
 }

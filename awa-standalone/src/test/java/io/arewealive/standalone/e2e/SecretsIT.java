@@ -84,7 +84,7 @@ class SecretsIT {
         environment.put("DATABASE_PASSWORD", plant("foreign variable"));
 
         Process server = start("server", "--first", "--no-input");
-        await().atMost(Box.LONGEST).until(() -> log().contains(" serves at ") || !server.isAlive());
+        await().atMost(LaunchedServer.LONGEST).until(() -> log().contains(" serves at ") || !server.isAlive());
         assertTrue(server.isAlive(), this::log);
         capture("changed", run("node", "add", "db-9", "127.1.0.9", "7800"));
         capture("status", run("status", "--wide"));
@@ -145,7 +145,7 @@ class SecretsIT {
                 "awa.snmp.v2c.community=" + plant("set twice"),
                 "awa.snmp.v2c.community=" + plant("set twice again"));
         write("awa.properties", "awa.node.port=${file:a-secret}");
-        Box.Result checked = run("config", "check", "--json");
+        LaunchedServer.Result checked = run("config", "check", "--json");
         assertEquals(78, checked.code(), checked::toString);
         capture("config check", checked);
         Files.delete(home.resolve("awa.properties"));
@@ -158,7 +158,7 @@ class SecretsIT {
         String open = assertRejected("open", "awa.snmp.v2c.community=${file:open}");
         assertTrue(open.contains("mode 0644") && open.contains("chmod 600 " + home.resolve("open")), open);
         environment.put("AWA_JAVA_OPTS", "-Dawa.snmp.v2c.community=" + plant("command line"));
-        Box.Result typed = run("server", "--first", "--no-input");
+        LaunchedServer.Result typed = run("server", "--first", "--no-input");
         assertEquals(78, typed.code(), typed::toString);
         capture("command line", typed);
 
@@ -183,7 +183,7 @@ class SecretsIT {
         write("awa.properties", lines);
         mode("awa.properties", "rw-------");
         var quick = QuickCommands.run(home, "config", "check");
-        var result = new Box.Result(quick.code(), quick.out(), quick.err());
+        var result = new LaunchedServer.Result(quick.code(), quick.out(), quick.err());
         assertEquals(78, result.code(), () -> what + ": " + result);
         capture(what, result);
         Files.delete(home.resolve("awa.properties"));
@@ -194,10 +194,10 @@ class SecretsIT {
      * Runs commands that only query the server in this JVM. Commands that read settings run in a process whose environment contains the
      * secrets.
      */
-    private Box.Result run(String... arguments) throws Exception {
+    private LaunchedServer.Result run(String... arguments) throws Exception {
         if (QuickCommands.include(arguments) && !arguments[0].equals("config")) {
             var quick = QuickCommands.run(home, arguments);
-            return new Box.Result(quick.code(), quick.out(), quick.err());
+            return new LaunchedServer.Result(quick.code(), quick.out(), quick.err());
         }
         Path out = Files.createTempFile(home, "command-", ".out");
         Path err = Files.createTempFile(home, "command-", ".err");
@@ -206,7 +206,7 @@ class SecretsIT {
                 .redirectError(err.toFile())
                 .start();
         assertTrue(process.waitFor(60, TimeUnit.SECONDS), () -> "still running: " + List.of(arguments));
-        var result = new Box.Result(process.exitValue(), Files.readString(out), Files.readString(err));
+        var result = new LaunchedServer.Result(process.exitValue(), Files.readString(out), Files.readString(err));
         Files.delete(out);
         Files.delete(err);
         return result;
@@ -235,7 +235,7 @@ class SecretsIT {
         }
     }
 
-    private void capture(String surface, Box.Result result) {
+    private void capture(String surface, LaunchedServer.Result result) {
         outputs.put(surface, result.toString());
     }
 

@@ -68,7 +68,7 @@ final class Service implements AutoCloseable {
 
     /** Like {@link #start(Path, int, String...)}, but each instance runs on its own host. */
     static Service start(Path home, int count, Namespaces network, String... settings) {
-        Box.Result made = Launcher.run(
+        LaunchedServer.Result made = Launcher.run(
                 home, Launcher.command("init", "--cluster", "orders", "--name", "web-1", "--host", "10.77.0.1"));
         assertEquals(0, made.code(), made::toString);
         List<String> addresses = IntStream.rangeClosed(1, count)
@@ -90,7 +90,7 @@ final class Service implements AutoCloseable {
         try {
             Pattern voters = Pattern.compile(
                     "the voters are (web-., ){" + (Math.min(3, numbers().size()) - 1) + "}web-.");
-            await("all expected voters").atMost(Box.LONGEST).until(() -> {
+            await("all expected voters").atMost(LaunchedServer.LONGEST).until(() -> {
                 for (int number : numbers()) {
                     if (voters.matcher(Files.readString(log(number))).find()) {
                         return true;
@@ -161,13 +161,16 @@ final class Service implements AutoCloseable {
      * replaced it.
      */
     void awaitTieBreakerRecord() {
-        await("both instances know the newest record").atMost(Box.LONGEST).until(() -> {
-            Set<String> records = new HashSet<>();
-            for (int number : numbers()) {
-                records.add(Files.readString(home.resolve("web-" + number).resolve("data/witness-record")));
-            }
-            return records.size() == 1;
-        });
+        await("both instances know the newest record")
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> {
+                    Set<String> records = new HashSet<>();
+                    for (int number : numbers()) {
+                        records.add(
+                                Files.readString(home.resolve("web-" + number).resolve("data/witness-record")));
+                    }
+                    return records.size() == 1;
+                });
     }
 
     Process process(int number) {
@@ -226,13 +229,13 @@ final class Service implements AutoCloseable {
     /** Waits until an instance acts as the leader after this call, be it a new one or not, and returns its number. */
     int awaitLeader() {
         long now = System.nanoTime();
-        await("a leader").atMost(Box.LONGEST).until(() -> acts().lastLeaderCheck() > now);
+        await("a leader").atMost(LaunchedServer.LONGEST).until(() -> acts().lastLeaderCheck() > now);
         return leader();
     }
 
     /** Waits until all instances report that any one of them may be lost. */
     void awaitRedundancy() {
-        await("any instance may be lost").atMost(Box.LONGEST).untilAsserted(() -> {
+        await("any instance may be lost").atMost(LaunchedServer.LONGEST).untilAsserted(() -> {
             LeaderActions now = acts();
             List<Integer> notReady = numbers().stream()
                     .filter(number -> !now.toleratesLoss(
@@ -258,7 +261,7 @@ final class Service implements AutoCloseable {
     /** Waits for this many further runs of the scheduled job. */
     void awaitRuns(int more) {
         int wanted = acts().runs() + more;
-        await("runs").atMost(Box.LONGEST).until(() -> acts().runs() >= wanted);
+        await("runs").atMost(LaunchedServer.LONGEST).until(() -> acts().runs() >= wanted);
     }
 
     /** The number of the instance with the highest token. */

@@ -107,7 +107,7 @@ final class SharedDiskHosts implements AutoCloseable {
 
     void boot(int host) throws IOException {
         Process init = begin(host, Namespaces.command(host, List.of("unshare", "--mount", "--ipc", "sh", "-c", BOOT)));
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(() -> Files.exists(Path.of("/proc/" + init.pid() + "/root/run/booted-" + init.pid())));
         inits.put(host, init);
         network.plug(host);
@@ -133,7 +133,7 @@ final class SharedDiskHosts implements AutoCloseable {
                 .start();
     }
 
-    Box.Result awa(int host, String... arguments) {
+    LaunchedServer.Result awa(int host, String... arguments) {
         return Launcher.run(home, on(host, Launcher.command(arguments)));
     }
 
@@ -143,7 +143,7 @@ final class SharedDiskHosts implements AutoCloseable {
     }
 
     private String shell(List<String> prefix, String commands) {
-        Box.Result result = Launcher.run(
+        LaunchedServer.Result result = Launcher.run(
                 home,
                 Stream.concat(prefix.stream(), Stream.of("sh", "-ec", commands)).toList());
         assertEquals(0, result.code(), result::toString);
@@ -193,16 +193,16 @@ final class SharedDiskHosts implements AutoCloseable {
     }
 
     /** Waits until a host other than this one has mounted the disk, and returns it. */
-    int awaitMount(int former) {
-        return await().atMost(Box.LONGEST)
+    int awaitMount(int previous) {
+        return await().atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(20))
-                .until(this::mounts, found -> !found.isEmpty() && !found.contains(former))
+                .until(this::mounts, found -> !found.isEmpty() && !found.contains(previous))
                 .get(0);
     }
 
     void awaitRow() throws IOException {
         int before = committed().size();
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> committed().size() > before);
     }

@@ -106,7 +106,7 @@ class SharedDiskIT {
                 hosts.network.unplug(holder);
                 awaitText(other(), "status", "no answer from the switch");
                 await().during(Duration.ofSeconds(10))
-                        .atMost(Box.LONGEST)
+                        .atMost(LaunchedServer.LONGEST)
                         .until(() -> hosts.mounts().equals(List.of(holder)));
                 Files.delete(broken);
             });
@@ -138,7 +138,7 @@ class SharedDiskIT {
             hosts.assertIntact();
 
             assertEquals(0, hosts.awa(holder, "package", "stop", "db").code());
-            await().atMost(Box.LONGEST)
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> Stream.of(first, second, third).noneMatch(StandInWatchdog::isArmed));
             assertTrue(hosts.isOn(holder));
         }
@@ -170,11 +170,11 @@ class SharedDiskIT {
         pacemaker.awaitIdle(1);
         failOver("Pacemaker, start", pacemaker::define);
         for (int round = 0; round < ROUNDS; round++) {
-            int former = holder;
+            int previous = holder;
             pacemaker.awaitIdle(holder);
-            failOver("Pacemaker, host failure", () -> hosts.switchOff(former));
-            hosts.boot(former);
-            pacemaker.start(former);
+            failOver("Pacemaker, host failure", () -> hosts.switchOff(previous));
+            hosts.boot(previous);
+            pacemaker.start(previous);
         }
         hosts.assertIntact();
     }
@@ -201,7 +201,7 @@ class SharedDiskIT {
         }
         awaitText(1, "status", "3 of 3 online");
         failOver("start", () -> {
-            Box.Result created = hosts.awa(1, "package", "init", file.toString());
+            LaunchedServer.Result created = hosts.awa(1, "package", "init", file.toString());
             assertEquals(0, created.code(), created::toString);
         });
         awaitReady();
@@ -245,13 +245,13 @@ class SharedDiskIT {
 
     /** Causes a failover, and brings the former holder back. */
     private void survive(String what, boolean endsHost, Executable fault) throws Throwable {
-        int former = holder;
+        int previous = holder;
         failOver(what, fault);
-        assertEquals(endsHost, !hosts.isOn(former), what);
+        assertEquals(endsHost, !hosts.isOn(previous), what);
         if (endsHost) {
-            hosts.boot(former);
+            hosts.boot(previous);
         }
-        servers.put(former, hosts.start(former, Launcher.command("server", "--no-input")));
+        servers.put(previous, hosts.start(previous, Launcher.command("server", "--no-input")));
         awaitReady();
     }
 
@@ -268,21 +268,21 @@ class SharedDiskIT {
 
     private void awaitReady() {
         awaitText(holder, "status", "3 of 3 online");
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> hosts.awa(holder, "status").out(),
                         text -> text.lines()
                                         .filter(line -> line.matches("n\\d .* (voter|leader) .*"))
                                         .count()
                                 == 3);
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .until(
                         () -> hosts.awa(holder, "package", "status").out(),
                         text -> text.matches("(?s).*running.*n\\d, n\\d, n\\d.*"));
     }
 
     private void awaitText(int host, String command, String expected) {
-        await().atMost(Box.LONGEST)
+        await().atMost(LaunchedServer.LONGEST)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> hosts.awa(host, command).out(), text -> text.contains(expected));
     }

@@ -54,13 +54,13 @@ class SnmpIT {
     private static final int ROWS = 100;
     private static final Path CHECK = Path.of("src/dist/bin/check_awa").toAbsolutePath();
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path home) {
-        cluster = Boxes.of(home, 3, box -> {
-            Agent.prepare(box.withoutDatabase());
-            PackageRows.prepare(box, home);
+        cluster = LaunchedCluster.of(home, 3, host -> {
+            Agent.prepare(host.withoutDatabase());
+            PackageRows.prepare(host, home);
         });
     }
 
@@ -79,43 +79,44 @@ class SnmpIT {
                 0,
                 "package",
                 "init",
-                cluster.box(1).directory().resolve("../packages/web").toString());
-        cluster.boxes().forEach(PackageRows::assertSame);
+                cluster.server(1).directory().resolve("../packages/web").toString());
+        cluster.servers().forEach(PackageRows::assertSame);
         assertTrue(check("--package", "web").out().startsWith("AWA OK - awa: web runs on db-"));
         awa(0, "package", "stop", "web");
         awa(0, "maintenance", "on", "db-3", "--for", "1h", "--reason", "new disk");
-        cluster.boxes().forEach(SnmpIT::assertSame);
+        cluster.servers().forEach(SnmpIT::assertSame);
 
-        cluster.box(3).kill9();
-        for (Box survivor : survivors()) {
-            await().atMost(Box.LONGEST)
+        cluster.server(3).kill9();
+        for (LaunchedServer survivor : survivors()) {
+            await().atMost(LaunchedServer.LONGEST)
                     .until(() -> nodes(Agent.of(survivor)).get("db-3").get("5").equals("offline"));
             assertSame(survivor);
         }
         awa(0, "maintenance", "off", "db-3");
         awa(0, "node", "delete", "spare", "--force");
         cluster.restore();
-        cluster.boxes().forEach(SnmpIT::assertSame);
+        cluster.servers().forEach(SnmpIT::assertSame);
     }
 
     @Test
     @Order(2)
     void walksAreOrderedAndCompleteDuringElection() throws Exception {
-        try (Server server = cluster.box(1).connect()) {
+        try (Server server = cluster.server(1).connect()) {
             for (int i = 0; i < ROWS; i++) {
                 server.nodes()
                         .add(server.nodes().newCommandId(), "node-" + i, "127.1.0.9", 7800, Duration.ofSeconds(5));
             }
         }
-        cluster.boxes()
-                .forEach(box -> await().atMost(Box.LONGEST)
-                        .until(() -> nodes(Agent.of(box)).size() == ROWS + 3));
-        String name = Agent.text(Agent.of(cluster.box(1)).walk(".1.1"), LEADER);
-        Box leader = cluster.boxes().stream()
-                .filter(box -> box.name().equals(name))
+        cluster.servers()
+                .forEach(host -> await().atMost(LaunchedServer.LONGEST)
+                        .until(() -> nodes(Agent.of(host)).size() == ROWS + 3));
+        String name = Agent.text(Agent.of(cluster.server(1)).walk(".1.1"), LEADER);
+        LaunchedServer leader = cluster.servers().stream()
+                .filter(host -> host.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        List<Box> others = cluster.boxes().stream().filter(box -> box != leader).toList();
+        List<LaunchedServer> others =
+                cluster.servers().stream().filter(host -> host != leader).toList();
         walkAll(others, leader);
         leader.start().awaitServing();
         awaitQuorum(leader);
@@ -124,11 +125,11 @@ class SnmpIT {
     @Test
     @Order(3)
     void lastServerRespondsAndReportsLostQuorum() {
-        Box last = cluster.box(2);
-        cluster.box(1).kill9();
-        cluster.box(3).kill9();
+        LaunchedServer last = cluster.server(2);
+        cluster.server(1).kill9();
+        cluster.server(3).kill9();
         Agent agent = Agent.of(last);
-        await("neither quorum nor leader").atMost(Box.LONGEST).until(() -> {
+        await("neither quorum nor leader").atMost(LaunchedServer.LONGEST).until(() -> {
             Map<String, String> cluster = agent.walk(".1.1");
             return cluster.get(QUORUM).equals("2")
                     && cluster.get(LEADER).isEmpty()
@@ -139,7 +140,7 @@ class SnmpIT {
         Map<String, String> cluster = agent.walk(".1.1");
         assertEquals("3", cluster.get(".1.1.17.0"), "critical");
         assertSame(last);
-        Box.Result check = check();
+        LaunchedServer.Result check = check();
         assertEquals(2, check.code(), check::toString);
         assertTrue(check.out().contains("AWA CRITICAL - awa: 1 of 103 online"), check::toString);
         assertTrue(check.out().contains("no quorum"), check::toString);
@@ -147,16 +148,16 @@ class SnmpIT {
     }
 
     /** Walks the agents of these servers repeatedly, from before the leader is killed until all of them report another one. */
-    private static void walkAll(List<Box> boxes, Box leader) throws Exception {
+    private static void walkAll(List<LaunchedServer> servers, LaunchedServer leader) throws Exception {
         var done = new AtomicBoolean();
-        ExecutorService walkers = Executors.newFixedThreadPool(boxes.size());
+        ExecutorService walkers = Executors.newFixedThreadPool(servers.size());
         try {
-            List<CompletableFuture<Integer>> walks = boxes.stream()
-                    .map(box -> CompletableFuture.supplyAsync(
+            List<CompletableFuture<Integer>> walks = servers.stream()
+                    .map(host -> CompletableFuture.supplyAsync(
                             () -> {
                                 int times = 0;
                                 do {
-                                    assertComplete(Agent.of(box).walk(NODES));
+                                    assertComplete(Agent.of(host).walk(NODES));
                                     times++;
                                 } while (!done.get());
                                 return times;
@@ -164,9 +165,9 @@ class SnmpIT {
                             walkers))
                     .toList();
             leader.kill9();
-            for (Box box : boxes) {
-                await().atMost(Box.LONGEST).until(() -> {
-                    Map<String, String> cluster = Agent.of(box).walk(".1.1");
+            for (LaunchedServer host : servers) {
+                await().atMost(LaunchedServer.LONGEST).until(() -> {
+                    Map<String, String> cluster = Agent.of(host).walk(".1.1");
                     return cluster.get(QUORUM).equals("1")
                             && !Agent.text(cluster, LEADER).equals(leader.name());
                 });
@@ -181,9 +182,9 @@ class SnmpIT {
         }
     }
 
-    private static void awaitQuorum(Box box) {
-        await().atMost(Box.LONGEST).until(() -> {
-            Map<String, String> cluster = Agent.of(box).walk(".1.1");
+    private static void awaitQuorum(LaunchedServer host) {
+        await().atMost(LaunchedServer.LONGEST).until(() -> {
+            Map<String, String> cluster = Agent.of(host).walk(".1.1");
             return cluster.get(QUORUM).equals("1") && cluster.get(".1.1.12.0").equals("1");
         });
     }
@@ -211,17 +212,17 @@ class SnmpIT {
      * Asserts that stable columns are equal, and that growing ones do not exceed what the status shows afterwards. The agent shows the
      * snapshot that was published last, while {@code awa status} requests a new one.
      */
-    private static void assertSame(Box box) {
-        await(box.name() + " does not change during the comparison")
-                .atMost(Box.LONGEST)
+    private static void assertSame(LaunchedServer host) {
+        await(host.name() + " does not change during the comparison")
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> {
-                    Map<String, Map<String, String>> before = nodes(box.status());
-                    Map<String, Map<String, String>> shown = nodes(Agent.of(box));
-                    Map<String, Map<String, String>> after = nodes(box.status());
+                    Map<String, Map<String, String>> before = nodes(host.status());
+                    Map<String, Map<String, String>> shown = nodes(Agent.of(host));
+                    Map<String, Map<String, String>> after = nodes(host.status());
                     if (!stableColumns(before).equals(stableColumns(after))) {
                         return false;
                     }
-                    assertEquals(stableColumns(before), stableColumns(shown), box.name());
+                    assertEquals(stableColumns(before), stableColumns(shown), host.name());
                     shown.forEach((name, row) -> {
                         assertEquals(after.get(name).keySet(), row.keySet(), name);
                         for (String column : GROWING) {
@@ -305,20 +306,21 @@ class SnmpIT {
         return Long.toString(time.toEpochMilli() / 100);
     }
 
-    private Box.Result check(String... options) {
+    private LaunchedServer.Result check(String... options) {
         List<String> words = new ArrayList<>(List.of(CHECK.toString(), "-H"));
-        words.add(cluster.boxes().stream().map(box -> Agent.of(box).address()).collect(Collectors.joining(",")));
+        words.add(
+                cluster.servers().stream().map(host -> Agent.of(host).address()).collect(Collectors.joining(",")));
         words.addAll(List.of("-C", "look", "-t", "2"));
         words.addAll(List.of(options));
-        return Launcher.run(cluster.box(2).directory(), words);
+        return Launcher.run(cluster.server(2).directory(), words);
     }
 
-    private List<Box> survivors() {
-        return List.of(cluster.box(1), cluster.box(2));
+    private List<LaunchedServer> survivors() {
+        return List.of(cluster.server(1), cluster.server(2));
     }
 
     private void awa(int code, String... words) {
-        Box.Result result = cluster.box(1).awa(words);
+        LaunchedServer.Result result = cluster.server(1).awa(words);
         assertEquals(code, result.code(), result::toString);
     }
 }

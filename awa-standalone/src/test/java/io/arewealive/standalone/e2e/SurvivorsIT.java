@@ -23,17 +23,17 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(Lifecycle.PER_CLASS)
 class SurvivorsIT {
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path home) {
-        cluster = Boxes.of(home, 3);
+        cluster = LaunchedCluster.of(home, 3);
     }
 
     @AfterEach
     void restore() {
         cluster.restore();
-        cluster.boxes().forEach(Box::awaitHealthy);
+        cluster.servers().forEach(LaunchedServer::awaitHealthy);
     }
 
     @AfterAll
@@ -46,12 +46,12 @@ class SurvivorsIT {
     @Test
     @Tag("A17")
     void reportsKilledServerOfflineBecauseProcessEnded() {
-        cluster.box(3).kill9();
+        cluster.server(3).kill9();
 
-        for (Box survivor : List.of(cluster.box(1), cluster.box(2))) {
+        for (LaunchedServer survivor : List.of(cluster.server(1), cluster.server(2))) {
             awaitState(survivor, "db-3", "offline");
             assertEquals("process ended", node(survivor, "db-3").getString("reason"));
-            Box.Result shown = survivor.awa("status");
+            LaunchedServer.Result shown = survivor.awa("status");
             assertEquals(2, shown.code(), shown::toString);
             assertTrue(
                     shown.out().lines().anyMatch(line -> line.matches("db-3 .* Offline .* process ended.*")),
@@ -64,56 +64,57 @@ class SurvivorsIT {
                             .count(),
                     shown::toString);
         }
-        Box.Result itself = cluster.box(3).awa("status");
+        LaunchedServer.Result itself = cluster.server(3).awa("status");
         assertEquals(2, itself.code(), itself::toString);
         assertTrue(itself.err().contains("has exited"), itself::toString);
     }
 
     @Test
     void reportsHangingServerUnreachableUntilItResumes() throws Exception {
-        long pid = cluster.box(2).pid();
-        cluster.box(2).signal("STOP");
+        long pid = cluster.server(2).pid();
+        cluster.server(2).signal("STOP");
         try {
-            for (Box survivor : List.of(cluster.box(1), cluster.box(3))) {
+            for (LaunchedServer survivor : List.of(cluster.server(1), cluster.server(3))) {
                 awaitState(survivor, "db-2", "offline");
                 assertEquals("unreachable", node(survivor, "db-2").getString("reason"));
             }
         } finally {
-            cluster.box(2).signal("CONT");
+            cluster.server(2).signal("CONT");
         }
 
         cluster.awaitAllOnline();
-        assertEquals(pid, cluster.box(2).pid());
-        assertTrue(cluster.box(2).isRunning());
+        assertEquals(pid, cluster.server(2).pid());
+        assertTrue(cluster.server(2).isRunning());
     }
 
     @Test
     @Tag("A17")
     void stoppedServerLeavesGracefullyAndExitsWith0() throws Exception {
         Instant asked = Instant.now();
-        assertEquals(0, cluster.box(1).stop(), cluster.box(1).log());
+        assertEquals(0, cluster.server(1).stop(), cluster.server(1).log());
         Duration taken = Duration.between(asked, Instant.now());
         assertTrue(
-                taken.toMillis() < 30_000, () -> taken + ": " + cluster.box(1).log());
+                taken.toMillis() < 30_000,
+                () -> taken + ": " + cluster.server(1).log());
 
-        for (Box survivor : List.of(cluster.box(2), cluster.box(3))) {
+        for (LaunchedServer survivor : List.of(cluster.server(2), cluster.server(3))) {
             awaitState(survivor, "db-1", "left");
-            Box.Result shown = survivor.awa("status");
+            LaunchedServer.Result shown = survivor.awa("status");
             assertEquals(1, shown.code(), shown::toString);
             assertTrue(shown.out().lines().anyMatch(line -> line.matches("db-1 .* Left .*")), shown::toString);
         }
 
-        cluster.box(1).start().awaitServing();
+        cluster.server(1).start().awaitServing();
         cluster.awaitAllOnline();
     }
 
-    private static void awaitState(Box viewer, String name, String state) {
+    private static void awaitState(LaunchedServer viewer, String name, String state) {
         await(viewer.name() + " shows " + name + " " + state)
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> node(viewer, name).getString("status").equals(state));
     }
 
-    private static JsonObject node(Box viewer, String name) {
+    private static JsonObject node(LaunchedServer viewer, String name) {
         return viewer.status().getJsonArray("nodes").getValuesAs(JsonObject.class).stream()
                 .filter(node -> node.getString("name").equals(name))
                 .findFirst()

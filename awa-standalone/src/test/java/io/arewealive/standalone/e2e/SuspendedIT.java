@@ -31,15 +31,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class SuspendedIT {
 
-    private Boxes cluster;
+    private LaunchedCluster cluster;
     private int writes;
 
     @BeforeAll
     void start(@TempDir Path home) {
-        cluster = Boxes.of(home, 3);
+        cluster = LaunchedCluster.of(home, 3);
         await("three voters")
-                .atMost(Box.LONGEST)
-                .until(() -> status(cluster.box(1)).voters().size() == 3);
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> status(cluster.server(1)).voters().size() == 3);
     }
 
     @AfterAll
@@ -52,7 +52,7 @@ class SuspendedIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void pauseOf300MillisecondsGoesUnnoticed(boolean isLeader) throws Exception {
-        Box victim = victim(isLeader);
+        LaunchedServer victim = victim(isLeader);
         ClusterStatus before = status(other(victim));
         List<Long> statusEvents = lastEvents(EventType.NODE_STATUS);
 
@@ -79,20 +79,20 @@ class SuspendedIT {
     }
 
     private void assertReplacedAndReturns(boolean isLeader, Duration time) throws Exception {
-        Box victim = victim(isLeader);
+        LaunchedServer victim = victim(isLeader);
         long pid = victim.pid();
-        Box observer = other(victim);
-        long before = lastEvents(EventType.NODE_STATUS).get(cluster.boxes().indexOf(victim));
+        LaunchedServer observer = other(victim);
+        long before = lastEvents(EventType.NODE_STATUS).get(cluster.servers().indexOf(victim));
         long start = System.nanoTime();
         victim.signal("STOP");
         try {
             await("the suspended server is reported offline")
-                    .atMost(Box.LONGEST)
+                    .atMost(LaunchedServer.LONGEST)
                     .until(() -> statusOf(victim, observer).state() == NodeState.OFFLINE);
             String reason = statusOf(victim, observer).reason();
             assertTrue(reason.startsWith("unreachable"), reason); // also flapping, after the other tests
             await("another server is the leader")
-                    .atMost(Box.LONGEST)
+                    .atMost(LaunchedServer.LONGEST)
                     .until(() -> status(observer)
                             .leader()
                             .filter(name -> !name.equals(victim.name()))
@@ -107,9 +107,9 @@ class SuspendedIT {
         }
         cluster.awaitAllOnline();
 
-        for (Box viewer : cluster.boxes()) {
+        for (LaunchedServer viewer : cluster.servers()) {
             await(viewer.name() + " shows the reason")
-                    .atMost(Box.LONGEST)
+                    .atMost(LaunchedServer.LONGEST)
                     .until(() -> statusOf(victim, viewer).reason().startsWith("paused "));
         }
         assertEquals(pid, victim.pid());
@@ -119,14 +119,14 @@ class SuspendedIT {
         assertEquals(List.of(), falseReports, "it reports no other server as offline because of its own pause");
         write(victim);
         await("equal node tables")
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .until(() -> Picture.of(victim).equals(Picture.of(observer)));
     }
 
     /** An operator on the host of the suspended server gets the status from the other servers. */
-    private static void assertLocalStatusComesFromOtherServers(Box victim) {
+    private static void assertLocalStatusComesFromOtherServers(LaunchedServer victim) {
         long begin = System.nanoTime();
-        Box.Result shown = victim.awa("status");
+        LaunchedServer.Result shown = victim.awa("status");
         Duration taken = Duration.ofNanos(System.nanoTime() - begin);
 
         assertEquals(2, shown.code(), shown::toString);
@@ -137,41 +137,44 @@ class SuspendedIT {
         assertTrue(taken.toMillis() < 30_000, taken::toString); // about 1.5 s on an idle machine
     }
 
-    private void suspend(Box box, Duration time) throws Exception {
-        box.signal("STOP");
+    private void suspend(LaunchedServer host, Duration time) throws Exception {
+        host.signal("STOP");
         long start = System.nanoTime();
         try {
             await().pollInterval(Duration.ofMillis(5)).until(() -> System.nanoTime() - start >= time.toNanos());
         } finally {
-            box.signal("CONT");
+            host.signal("CONT");
         }
     }
 
-    private Box victim(boolean isLeader) {
-        String leader = status(cluster.box(1)).leader().orElseThrow();
-        return cluster.boxes().stream()
-                .filter(box -> box.name().equals(leader) == isLeader)
+    private LaunchedServer victim(boolean isLeader) {
+        String leader = status(cluster.server(1)).leader().orElseThrow();
+        return cluster.servers().stream()
+                .filter(host -> host.name().equals(leader) == isLeader)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private Box other(Box box) {
-        return cluster.boxes().stream().filter(each -> each != box).findFirst().orElseThrow();
+    private LaunchedServer other(LaunchedServer host) {
+        return cluster.servers().stream()
+                .filter(each -> each != host)
+                .findFirst()
+                .orElseThrow();
     }
 
-    private void write(Box box) {
-        try (Server server = box.connect()) {
+    private void write(LaunchedServer host) {
+        try (Server server = host.connect()) {
             String name = "row-" + ++writes;
-            await("a write through " + box.name())
-                    .atMost(Box.LONGEST)
+            await("a write through " + host.name())
+                    .atMost(LaunchedServer.LONGEST)
                     .until(() -> server.nodes().add(name, "127.1.0.1", writes) instanceof Outcome.Done
                             || server.nodes().find(name).isPresent());
         }
     }
 
     private List<Long> lastEvents(EventType type) {
-        return cluster.boxes().stream()
-                .map(box -> events(box).stream()
+        return cluster.servers().stream()
+                .map(host -> events(host).stream()
                         .filter(event -> event.type() == type)
                         .mapToLong(Event::number)
                         .max()
@@ -179,25 +182,25 @@ class SuspendedIT {
                 .toList();
     }
 
-    private static List<Event> events(Box box) {
-        return eventsSince(box, 0);
+    private static List<Event> events(LaunchedServer host) {
+        return eventsSince(host, 0);
     }
 
-    private static List<Event> eventsSince(Box box, long number) {
-        try (Server server = box.connect()) {
+    private static List<Event> eventsSince(LaunchedServer host, long number) {
+        try (Server server = host.connect()) {
             return server.events().since(EventStream.LOCAL, number, 1_000);
         }
     }
 
-    private static ClusterStatus status(Box viewer) {
+    private static ClusterStatus status(LaunchedServer viewer) {
         try (Server server = viewer.connect()) {
             return server.refreshStatus(Duration.ofMillis(500));
         }
     }
 
-    private static NodeStatus statusOf(Box box, Box viewer) {
+    private static NodeStatus statusOf(LaunchedServer host, LaunchedServer viewer) {
         return status(viewer).nodes().stream()
-                .filter(node -> node.name().equals(box.name()))
+                .filter(node -> node.name().equals(host.name()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -27,7 +27,7 @@ class SystemdUnitIT {
         assumeTrue(Files.isExecutable(SYSTEMD), "systemd-analyze is not on this machine");
         Path unit = Files.copy(UNIT, directory.resolve("awa.service"));
 
-        Box.Result rating = Launcher.run(
+        LaunchedServer.Result rating = Launcher.run(
                 directory, List.of(SYSTEMD.toString(), "security", "--offline=true", "--no-pager", unit.toString()));
 
         Matcher level = EXPOSURE.matcher(rating.out());

@@ -33,7 +33,7 @@ final class TrapDaemon implements AutoCloseable {
                 PROGRAM.toString(), "-f", "-C", "-Lo", "-On", "-m", "", "--disableAuthorization=yes", "udp:" + address);
         builder.environment().put("SNMP_PERSISTENT_DIR", directory.toString());
         process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        await("snmptrapd listens").atMost(Box.LONGEST).until(() -> text().contains("NET-SNMP version"));
+        await("snmptrapd listens").atMost(LaunchedServer.LONGEST).until(() -> text().contains("NET-SNMP version"));
     }
 
     /** Returns the settings of a server that notifies it. */

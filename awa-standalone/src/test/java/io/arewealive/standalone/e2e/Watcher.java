@@ -22,21 +22,21 @@ final class Watcher implements Runnable, AutoCloseable {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final List<Box> boxes;
+    private final List<LaunchedServer> servers;
     private final Function<ClusterStatus, Optional<String>> check;
     private final List<String> violations = new CopyOnWriteArrayList<>();
-    private final Map<Box, Server> connections = new HashMap<>();
+    private final Map<LaunchedServer, Server> connections = new HashMap<>();
     private final Thread thread = new Thread(this, "watcher");
     private final AtomicInteger checks = new AtomicInteger();
     private volatile boolean stopped;
 
-    private Watcher(List<Box> boxes, Function<ClusterStatus, Optional<String>> check) {
-        this.boxes = boxes;
+    private Watcher(List<LaunchedServer> servers, Function<ClusterStatus, Optional<String>> check) {
+        this.servers = servers;
         this.check = check;
     }
 
-    static Watcher start(List<Box> boxes, Function<ClusterStatus, Optional<String>> check) {
-        var watcher = new Watcher(boxes, check);
+    static Watcher start(List<LaunchedServer> servers, Function<ClusterStatus, Optional<String>> check) {
+        var watcher = new Watcher(servers, check);
         watcher.thread.setDaemon(true);
         watcher.thread.start();
         return watcher;
@@ -55,22 +55,22 @@ final class Watcher implements Runnable, AutoCloseable {
     @Override
     public void run() {
         while (!stopped) {
-            boxes.forEach(this::poll);
+            servers.forEach(this::poll);
             LockSupport.parkNanos(POLL_NANOS);
         }
         connections.values().forEach(Server::close);
     }
 
-    private void poll(Box box) {
+    private void poll(LaunchedServer server) {
         try {
             ClusterStatus status =
-                    connections.computeIfAbsent(box, Box::connect).status();
-            if (boxes.contains(box)) {
-                check.apply(status).ifPresent(text -> violations.add(box.name() + ": " + text));
+                    connections.computeIfAbsent(server, LaunchedServer::connect).status();
+            if (servers.contains(server)) {
+                check.apply(status).ifPresent(text -> violations.add(server.name() + ": " + text));
                 checks.incrementAndGet();
             }
         } catch (RemoteAwaException | NoServerException e) {
-            Optional.ofNullable(connections.remove(box)).ifPresent(Server::close);
+            Optional.ofNullable(connections.remove(server)).ifPresent(Server::close);
         }
     }
 
@@ -78,7 +78,7 @@ final class Watcher implements Runnable, AutoCloseable {
     public void close() {
         stopped = true;
         try {
-            thread.join(Box.LONGEST.toMillis());
+            thread.join(LaunchedServer.LONGEST.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

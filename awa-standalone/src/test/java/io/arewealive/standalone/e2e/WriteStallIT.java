@@ -34,26 +34,26 @@ class WriteStallIT {
     void stallRaisesOneAlertAndIsShownEverywhere() throws Exception {
         assumeTrue(Files.isExecutable(PRLIMIT), "prlimit is not installed");
         try (var pager = new WebhookServer();
-                Boxes cluster = Boxes.of(home, 3, box -> configure(box, pager))) {
+                LaunchedCluster cluster = LaunchedCluster.of(home, 3, node -> configure(node, pager))) {
             MarkerPackage web = startPackage(cluster);
-            Box leader = named(cluster, cluster.box(1).status().getString("leader"));
-            List<Box> followers =
-                    cluster.boxes().stream().filter(box -> box != leader).toList();
+            LaunchedServer leader = named(cluster, cluster.server(1).status().getString("leader"));
+            List<LaunchedServer> followers =
+                    cluster.servers().stream().filter(node -> node != leader).toList();
 
-            followers.forEach(box -> limitFiles(box, 300_000));
+            followers.forEach(node -> limitFiles(node, 300_000));
             fillLog(leader);
 
             await().atMost(LIMIT).until(() -> pager.alerts().contains("raised writes-stalled cluster"));
-            for (Box box : cluster.boxes()) {
-                try (Server server = box.connect()) {
+            for (LaunchedServer node : cluster.servers()) {
+                try (Server server = node.connect()) {
                     assertTrue(server.status().quorum());
                     assertEquals(
                             ProblemCode.WRITES_STALLED,
                             server.status().problems().get(0).code());
                 }
-                assertFalse(web.state(box).startsWith("running"), box.name());
+                assertFalse(web.state(node).startsWith("running"), node.name());
             }
-            Box.Result check = Launcher.run(
+            LaunchedServer.Result check = Launcher.run(
                     home,
                     List.of(
                             Path.of("src/dist/bin/check_awa").toAbsolutePath().toString(),
@@ -64,7 +64,7 @@ class WriteStallIT {
             assertEquals(2, check.code(), check::toString);
             assertTrue(check.out().contains("writes are stalled"), check::toString);
 
-            followers.forEach(box -> limitFiles(box, 1L << 40));
+            followers.forEach(node -> limitFiles(node, 1L << 40));
             await().atMost(LIMIT).until(() -> pager.alerts().contains("cleared writes-stalled cluster"));
             web.awaitState(leader, "running on .*");
             assertEquals(
@@ -81,11 +81,11 @@ class WriteStallIT {
     void packageLeavesAFullDiskAndTheStatusNamesThatDisk() throws Exception {
         assumeTrue(Files.isExecutable(PRLIMIT), "prlimit is not installed");
         try (var pager = new WebhookServer();
-                Boxes cluster = Boxes.of(home, 3, box -> configure(box, pager))) {
+                LaunchedCluster cluster = LaunchedCluster.of(home, 3, node -> configure(node, pager))) {
             MarkerPackage web = startPackage(cluster);
-            Box full = named(cluster, web.state(cluster.box(1)).substring("running on ".length()));
-            Box other = cluster.boxes().stream()
-                    .filter(box -> box != full)
+            LaunchedServer full = named(cluster, web.state(cluster.server(1)).substring("running on ".length()));
+            LaunchedServer other = cluster.servers().stream()
+                    .filter(node -> node != full)
                     .findFirst()
                     .orElseThrow();
 
@@ -102,11 +102,11 @@ class WriteStallIT {
         }
     }
 
-    private void configure(Box box, WebhookServer pager) {
-        Agent.prepare(box.withoutDatabase());
+    private void configure(LaunchedServer node, WebhookServer pager) {
+        Agent.prepare(node.withoutDatabase());
         try {
             Files.writeString(
-                    box.directory().resolve("awa.properties"),
+                    node.directory().resolve("awa.properties"),
                     "awa.packages=" + Files.createDirectories(home.resolve("packages"))
                             + "\nawa.receivers.ops.kind=webhook\nawa.receivers.ops.url=" + pager.url() + "\n",
                     StandardOpenOption.APPEND);
@@ -115,34 +115,34 @@ class WriteStallIT {
         }
     }
 
-    private MarkerPackage startPackage(Boxes cluster) throws IOException {
+    private MarkerPackage startPackage(LaunchedCluster cluster) throws IOException {
         var web = new MarkerPackage(home, "web");
-        Box.Result result = cluster.box(1).awa("package", "init", web.write("stop_timeout=3"));
+        LaunchedServer.Result result = cluster.server(1).awa("package", "init", web.write("stop_timeout=3"));
         assertEquals(0, result.code(), result::toString);
-        web.awaitState(cluster.box(1), "running on .*");
+        web.awaitState(cluster.server(1), "running on .*");
         await().atMost(LIMIT)
-                .until(() -> cluster.box(1).status().getJsonArray("voters").size() == 3);
+                .until(() -> cluster.server(1).status().getJsonArray("voters").size() == 3);
         return web;
     }
 
-    private static Box named(Boxes cluster, String name) {
-        return cluster.boxes().stream()
-                .filter(box -> box.name().equals(name))
+    private static LaunchedServer named(LaunchedCluster cluster, String name) {
+        return cluster.servers().stream()
+                .filter(node -> node.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** The value does not fit into the first file of the log, so each server has to create a larger file. */
-    private static void fillLog(Box box) {
-        try (Server server = box.connect()) {
+    private static void fillLog(LaunchedServer node) {
+        try (Server server = node.connect()) {
             server.keyValue().set("ballast", KvValue.of(new byte[400_000]));
         }
     }
 
-    private static void limitFiles(Box box, long bytes) {
-        Box.Result result = Launcher.run(
-                box.directory(),
-                List.of(PRLIMIT.toString(), "--pid", Long.toString(box.pid()), "--fsize=" + bytes + ":"));
+    private static void limitFiles(LaunchedServer node, long bytes) {
+        LaunchedServer.Result result = Launcher.run(
+                node.directory(),
+                List.of(PRLIMIT.toString(), "--pid", Long.toString(node.pid()), "--fsize=" + bytes + ":"));
         assertEquals(0, result.code(), result::toString);
     }
 }

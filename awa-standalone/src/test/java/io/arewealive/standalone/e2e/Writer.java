@@ -38,7 +38,7 @@ final class Writer implements Runnable {
     private static final int ROWS = 8;
 
     private final String name;
-    private final List<Box> boxes;
+    private final List<LaunchedServer> servers;
     private final Random random;
     private final Lock writeLock;
     private final Journal journal;
@@ -56,18 +56,19 @@ final class Writer implements Runnable {
      *
      * @param writeLock held during each write; a test that holds it can compare the servers while nothing changes
      */
-    Writer(String name, List<Box> boxes, long seed, Lock writeLock, Journal journal) {
-        this(name, boxes, seed, writeLock, journal, Duration.ZERO);
+    Writer(String name, List<LaunchedServer> servers, long seed, Lock writeLock, Journal journal) {
+        this(name, servers, seed, writeLock, journal, Duration.ZERO);
     }
 
     /** Creates a writer that pauses between writes, which leaves processor time for other processes. */
-    static Writer withPauses(List<Box> boxes, Journal journal) {
-        return new Writer("w", boxes, 1, new ReentrantLock(), journal, PAUSE);
+    static Writer withPauses(List<LaunchedServer> servers, Journal journal) {
+        return new Writer("w", servers, 1, new ReentrantLock(), journal, PAUSE);
     }
 
-    private Writer(String name, List<Box> boxes, long seed, Lock writeLock, Journal journal, Duration pause) {
+    private Writer(
+            String name, List<LaunchedServer> servers, long seed, Lock writeLock, Journal journal, Duration pause) {
         this.name = name;
-        this.boxes = boxes;
+        this.servers = servers;
         this.random = new Random(seed);
         this.writeLock = writeLock;
         this.journal = journal;
@@ -149,7 +150,7 @@ final class Writer implements Runnable {
         var id = new AtomicReference<Optional<CommandId>>(Optional.empty());
         var applied = new AtomicReference<Done>();
         await(name + ": " + expected)
-                .atMost(Box.LONGEST)
+                .atMost(LaunchedServer.LONGEST)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(PAUSE)
                 .until(() -> {
@@ -182,7 +183,7 @@ final class Writer implements Runnable {
 
     private Server server() {
         if (server.isEmpty()) {
-            server = Optional.of(boxes.get(random.nextInt(boxes.size())).connect());
+            server = Optional.of(servers.get(random.nextInt(servers.size())).connect());
         }
         return server.get();
     }

@@ -84,7 +84,7 @@ final class AotStartup implements BeanFactoryPostProcessor {
         var idle = new RootBeanDefinition(Awa.class, () -> {
             LOG.warn("awa.enabled is false, but a bean requires the Awa bean, so it gets a node that joins no cluster"
                     + " and does no work; inject ObjectProvider<Awa> instead");
-            return new NodeSetup(environment, beans.getBeanProvider(DataSource.class)).startIdle();
+            return new NodeStarter(environment, beans.getBeanProvider(DataSource.class)).startIdle();
         });
         idle.setLazyInit(true);
         beans.registerBeanDefinition(AwaAutoConfiguration.NODE_BEAN, idle);

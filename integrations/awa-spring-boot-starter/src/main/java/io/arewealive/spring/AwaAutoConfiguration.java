@@ -50,7 +50,7 @@ public final class AwaAutoConfiguration {
         for (String dataSource : beans.getBeanNamesForType(DataSource.class, false, false)) {
             beans.registerDependentBean(dataSource, NODE_BEAN);
         }
-        Awa node = new NodeSetup(environment, dataSources)
+        Awa node = new NodeStarter(environment, dataSources)
                 .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
         // Only a close ends the work that was registered in code: nothing would register it again after a restart.
         context.addApplicationListener(event -> {

@@ -12,13 +12,13 @@ final class ChatText {
     private ChatText() {}
 
     /** Formats a message with at most {@code limit} characters. A summary lists as many alerts as fit. */
-    static String of(Message message, int limit) {
+    static String of(AlertMessage message, int limit) {
         int part = (limit - RESERVE) / 2;
         var text = new StringBuilder("AWA " + literal(message.cluster(), RESERVE / 2) + ", " + line(message, part));
         if (message.hasRemedy()) {
             text.append(" Remedy: ").append(literal(message.remedy(), part));
         }
-        for (Message listed : message.listed()) {
+        for (AlertMessage listed : message.listed()) {
             String line = "\n" + line(listed, part);
             if (line.length() > limit - text.length()) {
                 break;
@@ -28,7 +28,7 @@ final class ChatText {
         return text.toString();
     }
 
-    private static String line(Message message, int limit) {
+    private static String line(AlertMessage message, int limit) {
         return message.headline() + ": " + literal(message.finding(), limit);
     }
 
@@ -41,7 +41,7 @@ final class ChatText {
      * such as {@code <!channel>} even in inline code, and have no common way to escape them.
      */
     static String withoutTags(String text) {
-        return Message.oneLine(text).replace('<', '‹').replace('>', '›');
+        return AlertMessage.oneLine(text).replace('<', '‹').replace('>', '›');
     }
 
     static String shortened(String text, int limit) {

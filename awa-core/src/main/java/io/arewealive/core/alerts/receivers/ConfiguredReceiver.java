@@ -2,7 +2,7 @@ package io.arewealive.core.alerts.receivers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.SendResult;
 import io.arewealive.core.base.thread.AsyncLogger;
@@ -59,7 +59,7 @@ public final class ConfiguredReceiver {
                 maxPending);
     }
 
-    private void add(String id, Channel channel) {
+    private void add(String id, ReceiverChannel channel) {
         destinations.add(new Destination(id, new ReconnectDelay(channel)));
     }
 
@@ -79,13 +79,13 @@ public final class ConfiguredReceiver {
      * Returns the destinations of this receiver. A mail receiver has one destination per recipient, so that a failing
      * recipient does not hold up the others. Any other receiver has a single destination.
      */
-    public List<Receiver> destinations() {
+    public List<AlertReceiver> destinations() {
         return List.copyOf(destinations);
     }
 
     /** Sends a test message to all destinations, and returns the first failure. */
     public Optional<String> test() {
-        Message message = testMessage();
+        AlertMessage message = testMessage();
         Optional<String> failure = destinations.isEmpty() ? Optional.of("it has no recipient") : Optional.empty();
         for (Destination destination : destinations) {
             SendResult result = destination.send(message);
@@ -94,8 +94,8 @@ public final class ConfiguredReceiver {
         return failure;
     }
 
-    private Message testMessage() {
-        return Message.test(config.identity().cluster(), name(), threads.node(), clock.instant());
+    private AlertMessage testMessage() {
+        return AlertMessage.test(config.identity().cluster(), name(), threads.node(), clock.instant());
     }
 
     /** Stops accepting notices, and interrupts any send in progress. */
@@ -103,12 +103,12 @@ public final class ConfiguredReceiver {
         executor.shutdownNow();
     }
 
-    private final class Destination implements Receiver {
+    private final class Destination implements AlertReceiver {
         private final String id;
-        private final Channel channel;
+        private final ReceiverChannel channel;
         private volatile boolean isFailing;
 
-        Destination(String id, Channel channel) {
+        Destination(String id, ReceiverChannel channel) {
             this.id = id;
             this.channel = channel;
         }
@@ -140,7 +140,7 @@ public final class ConfiguredReceiver {
                     SendResult result = send(
                             isHeartbeat()
                                     ? testMessage()
-                                    : Message.of(notice, config.identity().cluster()));
+                                    : AlertMessage.of(notice, config.identity().cluster()));
                     log(result);
                     then.accept(result);
                 });
@@ -149,7 +149,7 @@ public final class ConfiguredReceiver {
             }
         }
 
-        private SendResult send(Message message) {
+        private SendResult send(AlertMessage message) {
             SendResult result;
             try {
                 result = channel.send(message);

@@ -1,6 +1,6 @@
 package io.arewealive.core.alerts.receivers;
 
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.EventBacklog;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * A receiver that belongs to a management interface, such as the SNMP agent. It gets all notifications as events,
  * including the direct alerts that a node sends when it cannot store alerts.
  */
-public final class ExtensionReceiver implements Receiver {
+public final class ExtensionReceiver implements AlertReceiver {
     private final String name;
     private final EventReceiver receiver;
     private final Instant since;

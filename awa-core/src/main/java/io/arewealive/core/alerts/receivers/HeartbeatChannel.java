@@ -3,10 +3,10 @@ package io.arewealive.core.alerts.receivers;
 import io.arewealive.core.alerts.rules.SendResult;
 
 /** A channel that sends a plain GET request as a heartbeat, and ignores the content of the message. */
-record HeartbeatChannel(HttpSender http) implements Channel {
+record HeartbeatChannel(HttpSender http) implements ReceiverChannel {
 
     @Override
-    public SendResult send(Message message) {
+    public SendResult send(AlertMessage message) {
         return http.get();
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
  * Sends each message as an email to one recipient. The email that clears an alert is a reply to the email that raised
  * it.
  */
-final class MailChannel implements Channel {
+final class MailChannel implements ReceiverChannel {
     private static final int MAX_SUBJECT = 160;
 
     /**
@@ -42,11 +42,11 @@ final class MailChannel implements Channel {
     }
 
     @Override
-    public SendResult send(Message message) {
+    public SendResult send(AlertMessage message) {
         return SummaryFallback.send(message, this::sendOnce);
     }
 
-    private SendResult sendOnce(Message message) {
+    private SendResult sendOnce(AlertMessage message) {
         var mail = new Mail(
                 mailId(message, message.state()),
                 message.reason().map(any -> mailId(message, "raised")),
@@ -80,7 +80,7 @@ final class MailChannel implements Channel {
         }
     }
 
-    private String mailId(Message message, String state) {
+    private String mailId(AlertMessage message, String state) {
         return "<" + token("awa." + message.id() + "." + state + "." + receiver) + "@" + token(message.cluster()) + ">";
     }
 
@@ -92,8 +92,8 @@ final class MailChannel implements Channel {
      * Returns the subject line, shortened if necessary. Breaks up any {@code =?} sequence, because a mail client would
      * decode {@code =?…?=} as a MIME encoded word.
      */
-    private static String subject(Message message) {
-        String subject = Message.oneLine(
+    private static String subject(AlertMessage message) {
+        String subject = AlertMessage.oneLine(
                         "AWA " + message.cluster() + ", " + message.headline() + ": " + message.finding())
                 .replace("=?", "= ?");
         return subject.codePointCount(0, subject.length()) <= MAX_SUBJECT
@@ -101,9 +101,10 @@ final class MailChannel implements Channel {
                 : subject.substring(0, subject.offsetByCodePoints(0, MAX_SUBJECT)) + "…";
     }
 
-    private static String text(Message message) {
+    private static String text(AlertMessage message) {
         List<String> lines = new ArrayList<>(List.of(message.headline() + ": " + message.finding(), ""));
-        message.listed().forEach(each -> lines.add("- " + each.headline() + ": " + Message.oneLine(each.finding())));
+        message.listed()
+                .forEach(each -> lines.add("- " + each.headline() + ": " + AlertMessage.oneLine(each.finding())));
         if (message.isRaised()) {
             lines.add("Remedy:   " + message.remedy());
         }

@@ -15,7 +15,7 @@ import java.util.Map;
  * Sends alerts to the PagerDuty Events API v2. PagerDuty has no summary message, so each alert in a summary is sent as
  * a separate trigger or resolve event. Thread-safe.
  */
-final class PagerDutyChannel implements Channel {
+final class PagerDutyChannel implements ReceiverChannel {
 
     private static final int MAX_SUMMARY = 1_024;
     private static final int MAX_REMEMBERED = 1_000;
@@ -27,7 +27,7 @@ final class PagerDutyChannel implements Channel {
      * The latest message that PagerDuty has accepted for each alert, by alert id. It lets a partly sent summary resume
      * after a failure without paging again.
      */
-    private final Map<String, Message> accepted = new LinkedHashMap<>();
+    private final Map<String, AlertMessage> accepted = new LinkedHashMap<>();
 
     PagerDutyChannel(HttpSender http, String routingKey) {
         this.http = http;
@@ -35,17 +35,17 @@ final class PagerDutyChannel implements Channel {
     }
 
     @Override
-    public SendResult send(Message message) {
-        if (message.code().equals(Message.TEST)) { // trigger first, because a resolve alone would show nothing
+    public SendResult send(AlertMessage message) {
+        if (message.code().equals(AlertMessage.TEST)) { // trigger first, because a resolve alone would show nothing
             SendResult triggered = http.post(trigger(message));
             return triggered.isDelivered() ? http.post(resolve(message)) : triggered;
         }
         return sendAlerts(message);
     }
 
-    private synchronized SendResult sendAlerts(Message message) {
+    private synchronized SendResult sendAlerts(AlertMessage message) {
         SendResult outcome = SendResult.DELIVERED;
-        for (Message event : message.summary()
+        for (AlertMessage event : message.summary()
                 .map(summary -> eventsOf(summary, message.cluster()))
                 .orElse(List.of(message))) {
             SendResult result = http.post(event.isRaised() ? trigger(event) : resolve(event));
@@ -60,45 +60,46 @@ final class PagerDutyChannel implements Channel {
         return outcome;
     }
 
-    private List<Message> eventsOf(Notice.Summary summary, String cluster) {
-        List<Message> events = new ArrayList<>();
+    private List<AlertMessage> eventsOf(Notice.Summary summary, String cluster) {
+        List<AlertMessage> events = new ArrayList<>();
         summary.transitions().stream()
                 .filter(alert -> !isAccepted(alert))
-                .forEach(alert -> events.add(Message.of(alert, cluster)));
+                .forEach(alert -> events.add(AlertMessage.of(alert, cluster)));
         if (summary.isComplete()) {
             return events;
         }
-        Map<String, Message> forgotten = new LinkedHashMap<>(accepted);
+        Map<String, AlertMessage> forgotten = new LinkedHashMap<>(accepted);
         summary.transitions().forEach(alert -> forgotten.remove(alert.id()));
         for (Alert alert : summary.open()) {
-            Message last = forgotten.remove(alert.id());
+            AlertMessage last = forgotten.remove(alert.id());
             if ((last == null || !last.isRaised()) && !summary.transitions().contains(alert)) {
-                events.add(Message.of(alert, cluster));
+                events.add(AlertMessage.of(alert, cluster));
             }
         }
-        forgotten.values().stream().filter(Message::isRaised).forEach(each -> events.add(each.asCleared()));
+        forgotten.values().stream().filter(AlertMessage::isRaised).forEach(each -> events.add(each.asCleared()));
         return events;
     }
 
     private boolean isAccepted(Alert alert) {
-        Message last = accepted.get(alert.id());
+        AlertMessage last = accepted.get(alert.id());
         return last != null && (alert.isOpen() || !last.isRaised());
     }
 
-    private void remember(Message event) {
+    private void remember(AlertMessage event) {
         accepted.put(event.id(), event);
         if (accepted.size() > MAX_REMEMBERED) {
             accepted.remove(accepted.keySet().iterator().next());
         }
     }
 
-    private String trigger(Message message) {
+    private String trigger(AlertMessage message) {
         JsonProvider json = JsonProvider.provider();
         JsonObjectBuilder payload = json.createObjectBuilder()
                 .add(
                         "summary",
                         ChatText.shortened(
-                                Message.oneLine("AWA " + message.cluster() + ": " + message.finding()), MAX_SUMMARY))
+                                AlertMessage.oneLine("AWA " + message.cluster() + ": " + message.finding()),
+                                MAX_SUMMARY))
                 .add("source", message.cluster())
                 .add("severity", message.severity().word())
                 .add("timestamp", message.since().truncatedTo(ChronoUnit.MILLIS).toString())
@@ -108,11 +109,11 @@ final class PagerDutyChannel implements Channel {
         return event("trigger", message).add("payload", payload).build().toString();
     }
 
-    private String resolve(Message message) {
+    private String resolve(AlertMessage message) {
         return event("resolve", message).build().toString();
     }
 
-    private JsonObjectBuilder event(String action, Message message) {
+    private JsonObjectBuilder event(String action, AlertMessage message) {
         return JsonProvider.provider()
                 .createObjectBuilder()
                 .add("routing_key", routingKey)

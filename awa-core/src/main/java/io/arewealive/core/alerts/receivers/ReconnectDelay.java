@@ -9,20 +9,20 @@ import java.time.Duration;
  * network, and is about to rejoin a cluster that never lost its quorum. The alert is dropped if the node does rejoin.
  * Thread-safe.
  */
-final class ReconnectDelay implements Channel {
+final class ReconnectDelay implements ReceiverChannel {
 
     private static final Duration GRACE = Duration.ofSeconds(20);
 
-    private final Channel channel;
+    private final ReceiverChannel channel;
     /** The id of the alert for which the latest connection attempt failed; empty if that attempt succeeded. */
     private volatile String unreachableFor = "";
 
-    ReconnectDelay(Channel channel) {
+    ReconnectDelay(ReceiverChannel channel) {
         this.channel = channel;
     }
 
     @Override
-    public SendResult send(Message message) {
+    public SendResult send(AlertMessage message) {
         if (!message.isRaised() || !message.code().equals(ProblemCode.NO_QUORUM.word())) {
 
             return channel.send(message);

@@ -8,7 +8,7 @@ final class SummaryFallback {
 
     private SummaryFallback() {}
 
-    static SendResult send(Message message, Function<Message, SendResult> sender) {
+    static SendResult send(AlertMessage message, Function<AlertMessage, SendResult> sender) {
         SendResult result = sender.apply(message);
         if (result.status() == SendResult.Status.REJECTED && message.summary().isPresent()) {
             return sender.apply(message.withoutTexts());

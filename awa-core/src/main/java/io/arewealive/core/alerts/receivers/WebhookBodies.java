@@ -26,7 +26,7 @@ final class WebhookBodies {
 
     private WebhookBodies() {}
 
-    static String awa(Message message) {
+    static String awa(AlertMessage message) {
         JsonProvider json = JsonProvider.provider();
         JsonObjectBuilder body = addIdentity(
                         json.createObjectBuilder().add("text", ChatText.of(message, Integer.MAX_VALUE)), message)
@@ -41,7 +41,7 @@ final class WebhookBodies {
         return body.build().toString();
     }
 
-    private static JsonObjectBuilder addIdentity(JsonObjectBuilder body, Message message) {
+    private static JsonObjectBuilder addIdentity(JsonObjectBuilder body, AlertMessage message) {
         body.add("state", message.state())
                 .add("id", message.id())
                 .add("code", message.code())
@@ -53,11 +53,11 @@ final class WebhookBodies {
 
     private static JsonArrayBuilder list(JsonProvider json, List<Alert> alerts, String cluster) {
         JsonArrayBuilder list = json.createArrayBuilder();
-        alerts.forEach(each -> list.add(addIdentity(json.createObjectBuilder(), Message.of(each, cluster))));
+        alerts.forEach(each -> list.add(addIdentity(json.createObjectBuilder(), AlertMessage.of(each, cluster))));
         return list;
     }
 
-    static String slack(Message message) {
+    static String slack(AlertMessage message) {
         String text = ChatText.of(message, CHAT_LIMIT).replace("&", "&amp;");
         return JsonProvider.provider()
                 .createObjectBuilder()
@@ -72,7 +72,7 @@ final class WebhookBodies {
      * Returns a body with only a "text" field. It is used for Mattermost, and for Google Chat, which rejects unknown
      * fields.
      */
-    static String textOnly(Message message) {
+    static String textOnly(AlertMessage message) {
         return JsonProvider.provider()
                 .createObjectBuilder()
                 .add("text", ChatText.of(message, CHAT_LIMIT))
@@ -80,7 +80,7 @@ final class WebhookBodies {
                 .toString();
     }
 
-    static String discord(Message message) {
+    static String discord(AlertMessage message) {
         JsonProvider json = JsonProvider.provider();
         return json.createObjectBuilder()
                 .add("content", ChatText.of(message, DISCORD_LIMIT))
@@ -91,7 +91,7 @@ final class WebhookBodies {
     }
 
     /** Returns an Adaptive Card, as a Teams workflow expects. */
-    static String teams(Message message) {
+    static String teams(AlertMessage message) {
         JsonProvider json = JsonProvider.provider();
         JsonArrayBuilder body = json.createArrayBuilder()
                 .add(teamsLine(json, "AWA " + message.cluster() + ", " + message.headline(), "bolder"))

@@ -5,10 +5,10 @@ import io.arewealive.core.settings.ReceiverSettings;
 import java.util.function.Function;
 
 /** Sends each message as one JSON object. */
-record WebhookChannel(HttpSender http, Function<Message, String> body) implements Channel {
+record WebhookChannel(HttpSender http, Function<AlertMessage, String> body) implements ReceiverChannel {
 
     /** Returns the channel for the format of a receiver. */
-    static Channel of(ReceiverSettings settings, HttpSender http) {
+    static ReceiverChannel of(ReceiverSettings settings, HttpSender http) {
         return switch (settings.format()) {
             case AWA -> new WebhookChannel(http, WebhookBodies::awa);
             case SLACK -> new WebhookChannel(http, WebhookBodies::slack);
@@ -20,7 +20,7 @@ record WebhookChannel(HttpSender http, Function<Message, String> body) implement
     }
 
     @Override
-    public SendResult send(Message message) {
+    public SendResult send(AlertMessage message) {
         return SummaryFallback.send(message, each -> http.post(body.apply(each)));
     }
 

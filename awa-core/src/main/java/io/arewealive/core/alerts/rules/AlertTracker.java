@@ -81,7 +81,7 @@ public final class AlertTracker {
      * @param open the open alerts
      * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */
-    public Changes step(Observation now, List<Report> held, List<Report> open, Predicate<Report> hasOwnEvent) {
+    public Changes step(ObservedProblems now, List<Report> held, List<Report> open, Predicate<Report> hasOwnEvent) {
         startNanos = OptionalLong.of(startNanos.orElse(now.nanos()));
         observesSinceNanos = OptionalLong.of(observesSinceNanos.orElse(now.nanos()));
         List<Problem> own = now.problems().stream()
@@ -109,10 +109,10 @@ public final class AlertTracker {
             if (isTooEarlyToJudge(report, now)) {
                 continue;
             }
-            Report former = openByKey.get(report.key());
-            if (former == null) {
+            Report previous = openByKey.get(report.key());
+            if (previous == null) {
                 raised.add(report);
-            } else if (report.severity().compareTo(former.severity()) > 0) {
+            } else if (report.severity().compareTo(previous.severity()) > 0) {
                 cleared.put(report.key(), EndReason.ESCALATED);
                 raised.add(report);
             }
@@ -124,7 +124,7 @@ public final class AlertTracker {
      * Returns true if this node resumed observing too recently to raise an alert that has a hold time. A node that has
      * just regained the quorum still sees problems that are about to disappear.
      */
-    private boolean isTooEarlyToJudge(Report report, Observation now) {
+    private boolean isTooEarlyToJudge(Report report, ObservedProblems now) {
         boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;
         return hasHold
                 && now.nanos() - observesSinceNanos.getAsLong()
@@ -168,7 +168,7 @@ public final class AlertTracker {
     }
 
     private Map<AlertKey, EndReason> ended(
-            Observation now, Map<AlertKey, Problem> reported, Map<AlertKey, Report> open) {
+            ObservedProblems now, Map<AlertKey, Problem> reported, Map<AlertKey, Report> open) {
         List<ProblemCode> codes =
                 now.problems().stream().map(Problem::code).distinct().toList();
         boolean isWarm = now.nanos() - startNanos.getAsLong() >= warmUp.toNanos();

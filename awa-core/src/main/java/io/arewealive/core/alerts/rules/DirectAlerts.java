@@ -97,7 +97,7 @@ public final class DirectAlerts {
      * @param isReportedByCluster whether the cluster has a quorum without this node, and raises its own alert about
      *     this node
      */
-    public void step(ClusterStatus status, Observation now, String logEnd, boolean isReportedByCluster) {
+    public void step(ClusterStatus status, ObservedProblems now, String logEnd, boolean isReportedByCluster) {
         noteQuorum(status);
         if (isRestored && !hasHadQuorum) {
             return;
@@ -105,8 +105,8 @@ public final class DirectAlerts {
         // Use a longer hold time until the first quorum, because a starting node must wait for the others, for example
         // after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
-        var observation =
-                new Observation(problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());
+        var observation = new ObservedProblems(
+                problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());
         Changes changes = tracker.step(observation, List.of(), log.openReports(), any -> true);
         if (!changes.raised().isEmpty()) {
             observers.clear();

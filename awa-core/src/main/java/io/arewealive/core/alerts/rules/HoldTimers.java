@@ -38,7 +38,8 @@ final class HoldTimers {
      *
      * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */
-    List<Report> expired(Observation now, List<Problem> problems, Set<AlertKey> open, Predicate<Report> hasOwnEvent) {
+    List<Report> expired(
+            ObservedProblems now, List<Problem> problems, Set<AlertKey> open, Predicate<Report> hasOwnEvent) {
         Set<String> flapping = problems.stream()
                 .filter(each -> AlertPolicy.isFlapping(each.code()))
                 .map(Problem::subject)
@@ -81,7 +82,7 @@ final class HoldTimers {
         return !needsConfirmation || isConfirmed.test(report);
     }
 
-    private Start carryOver(Threshold threshold, Observation now, Map<Threshold, Start> next) {
+    private Start carryOver(Threshold threshold, ObservedProblems now, Map<Threshold, Start> next) {
         return next.computeIfAbsent(
                 threshold, same -> running.getOrDefault(threshold, new Start(now.nanos(), now.time())));
     }

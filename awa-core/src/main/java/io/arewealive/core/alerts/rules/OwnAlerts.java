@@ -26,7 +26,7 @@ public final class OwnAlerts {
     private final Map<AlertKey, Problem> unstored = new LinkedHashMap<>();
 
     /** Remembers the problems that must be stored later. Called while this node cannot write to the store. */
-    public void cannotStore(Observation now) {
+    public void cannotStore(ObservedProblems now) {
         tracker.cannotTell();
         for (Problem problem : now.problems()) {
             AlertPolicy policy = AlertPolicy.of(problem.code());
@@ -40,7 +40,7 @@ public final class OwnAlerts {
     }
 
     /** Evaluates the current problems, and returns the reports that this node should have in the store. */
-    public List<Report> step(Observation now, List<Report> stored) {
+    public List<Report> step(ObservedProblems now, List<Report> stored) {
         stored.forEach(each -> unstored.remove(each.key()));
         if (stored.size() >= MAX_OPEN) {
             unstored.clear();
@@ -48,7 +48,7 @@ public final class OwnAlerts {
         List<Problem> problems = Stream.concat(now.problems().stream(), unstored.values().stream())
                 .toList();
         return tracker.step(
-                        new Observation(problems, now.notifyHold(), now.nanos(), now.time()),
+                        new ObservedProblems(problems, now.notifyHold(), now.nanos(), now.time()),
                         List.of(),
                         stored,
                         any -> true)

@@ -261,8 +261,7 @@ public final class BootstrapConsensus {
             effects.add(new Effect.StorePromise(++lastWrite, acceptor.promise()));
         }
         // Wait for the last write even if the promise is unchanged, because it may not be on disk yet.
-        delayedReplies.add(new DelayedReply(
-                lastWrite, to, answer.word()));
+        delayedReplies.add(new DelayedReply(lastWrite, to, answer.word()));
         sendDurableReplies();
     }
 
@@ -299,10 +298,7 @@ public final class BootstrapConsensus {
         var ballots = new BootstrapBallot(new Ballot(highestRound, self), quorum());
         attempt = Optional.of(ballots);
         // The other nodes are asked only after the ballot is on this node's disk.
-        receive(
-                self,
-                place.orElseThrow(),
-                new Prepare(ballots.ballot()));
+        receive(self, place.orElseThrow(), new Prepare(ballots.ballot()));
     }
 
     private void propose(Propose proposal) {

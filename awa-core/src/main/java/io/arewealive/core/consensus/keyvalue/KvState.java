@@ -66,7 +66,7 @@ public final class KvState implements KvView {
 
     private final ConcurrentSkipListMap<String, KvEntry> keys = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<Long, Lease> leases = new ConcurrentSkipListMap<>();
-    private final Directories directories = new Directories(keys);
+    private final KeyDirectories directories = new KeyDirectories(keys);
     private volatile Totals totals = Totals.NONE;
 
     @Override

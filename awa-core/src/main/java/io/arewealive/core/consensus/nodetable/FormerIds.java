@@ -74,15 +74,15 @@ final class FormerIds {
     }
 
     static FormerIds read(WireReader in) {
-        var former = new FormerIds();
+        var previous = new FormerIds();
         in.list(
                         MAX_IDS,
                         r -> Map.entry(
                                 new NodeId(r.uuid()),
                                 new RetiredId(r.text(Node.MAX_NAME), r.bool() ? Reason.EXPELLED : Reason.REPLACED)))
-                .forEach(e -> former.retired.put(e.getKey(), e.getValue()));
+                .forEach(e -> previous.retired.put(e.getKey(), e.getValue()));
         in.list(MAX_IDS, r -> Map.entry(new NodeId(r.uuid()), new NodeId(r.uuid())))
-                .forEach(e -> former.adopted.put(e.getKey(), e.getValue()));
-        return former;
+                .forEach(e -> previous.adopted.put(e.getKey(), e.getValue()));
+        return previous;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Represents the database as a passive voter. The database runs no AWA code, so this node makes the voter's decisions
  * for it. Every write is conditional on the {@link LogHead} that this node knows, so an outdated head only causes a
- * delay. At most one write is pending. The rules are in docs/database-quorum.md.
+ * delay. At most one write is pending. The rules are in docs/development/database-quorum.md.
  *
  * <p>Each response updates the {@link Contact}. A write with a known result sets {@code CURRENT}. A write with an
  * unknown result sets {@code UNWRITABLE}, or {@code DOWN} if reads fail too. A read sets {@code CURRENT} or {@code

@@ -25,7 +25,7 @@ final class Journal {
     }
 
     private final EntryLog log;
-    private final Outbox out;
+    private final RaftOutbox out;
     private final ArrayDeque<PendingWrite> pendingWrites = new ArrayDeque<>();
 
     private long sequence;
@@ -37,7 +37,7 @@ final class Journal {
     private long durable;
     private long commitHint;
 
-    Journal(EntryLog log, Outbox out, long commitHint) {
+    Journal(EntryLog log, RaftOutbox out, long commitHint) {
         this.log = log;
         this.out = out;
         this.commitHint = commitHint;

@@ -14,13 +14,13 @@ final class ReadIndexRounds {
 
     private record Batch(long round, long index, List<Long> tokens) {}
 
-    private final Outbox out;
+    private final RaftOutbox out;
     private final ArrayDeque<Batch> asked = new ArrayDeque<>();
     private List<Long> waiting = new ArrayList<>();
     private int size;
     private boolean isDue;
 
-    ReadIndexRounds(Outbox out) {
+    ReadIndexRounds(RaftOutbox out) {
         this.out = out;
     }
 

@@ -30,7 +30,7 @@ final class Replica {
     RaftTiming timing;
     TimingNanos timingNanos;
     final RandomGenerator random;
-    final Outbox out = new Outbox();
+    final RaftOutbox out = new RaftOutbox();
     final EntryLog log;
     final Journal journal;
     final DatabaseVoter database = new DatabaseVoter(this);

@@ -401,8 +401,7 @@ public final class ClusterState {
         void beginEpoch() {
             kv.raiseTokens(FencingTokens.floorAt(timeMillis));
             // Reset the applied indexes, because the other nodes start the new epoch with empty logs.
-            progress.replaceAll(
-                    (node, was) -> new NodeProgress(was.incarnation(), 0));
+            progress.replaceAll((node, was) -> new NodeProgress(was.incarnation(), 0));
         }
 
         /**

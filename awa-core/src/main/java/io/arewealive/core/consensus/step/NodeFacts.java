@@ -54,28 +54,28 @@ public record NodeFacts(
      * Returns true if anything other than the clock, the uptime and the log position has changed since the same node's
      * earlier report.
      */
-    public boolean differsFrom(@Nullable NodeFacts former) {
-        return former == null
+    public boolean differsFrom(@Nullable NodeFacts previous) {
+        return previous == null
                 || !new NodeFacts(
                                 version,
                                 hash,
-                                former.applied,
-                                former.last,
+                                previous.applied,
+                                previous.last,
                                 term,
                                 role,
                                 synced,
                                 disk,
-                                former.uptimeMillis,
+                                previous.uptimeMillis,
                                 pausedMillis,
                                 software,
                                 protocol,
-                                former.wallMillis,
+                                previous.wallMillis,
                                 maxStoreBytes,
                                 tieBreaker,
                                 platform,
                                 writeProgress,
                                 isRegistered)
-                        .equals(former);
+                        .equals(previous);
     }
 
     void write(WireWriter out) {

@@ -4,7 +4,7 @@ import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.Candidate;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
-import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.event.EventType;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.internal.LeaderChanges;
@@ -21,29 +21,29 @@ public final class LeadershipCommands {
     private LeadershipCommands() {}
 
     /** Returns the command for a write. */
-    public static Command command(Decision.Write write) {
-        if (write instanceof Decision.Claim claim) {
+    public static Command command(LeadershipDecision.Write write) {
+        if (write instanceof LeadershipDecision.Claim claim) {
             return claim(claim);
-        } else if (write instanceof Decision.Renew renew) {
+        } else if (write instanceof LeadershipDecision.Renew renew) {
             return together(
                     renew.leases().stream().<KvWrite>map(KvWrite.Renew::new).toList());
-        } else if (write instanceof Decision.Release release) {
+        } else if (write instanceof LeadershipDecision.Release release) {
             return release(release);
-        } else if (write instanceof Decision.ChangeLease change) {
+        } else if (write instanceof LeadershipDecision.ChangeLease change) {
             return new Command.ChangeLease(
                     LeadershipRecords.HOLDERS.key(change.name()),
                     change.revision(),
                     change.lease().toMillis());
-        } else if (write instanceof Decision.Update update) {
+        } else if (write instanceof LeadershipDecision.Update update) {
             return new Command.Write(update(update.name(), update.held()));
-        } else if (write instanceof Decision.Enter enter) {
+        } else if (write instanceof LeadershipDecision.Enter enter) {
             return together(enter.candidacies().entrySet().stream()
                     .<KvWrite>map(each -> new KvWrite.Set(
                             candidateKey(each.getKey(), each.getValue()),
                             LeadershipRecords.CANDIDATES.write(each.getValue()),
                             0))
                     .toList());
-        } else if (write instanceof Decision.Withdraw withdraw) {
+        } else if (write instanceof LeadershipDecision.Withdraw withdraw) {
             return together(withdraw.candidacies().entrySet().stream()
                     .<KvWrite>map(each -> new KvWrite.Unset(candidateKey(each.getKey(), each.getValue())))
                     .toList());
@@ -59,7 +59,7 @@ public final class LeadershipCommands {
         return LeadershipRecords.CANDIDATES.key(LeadershipRecords.candidate(leadership, candidate.node()));
     }
 
-    private static Command release(Decision.Release release) {
+    private static Command release(LeadershipDecision.Release release) {
         KvWrite revoke = new KvWrite.Revoke(release.lease());
         return new Command.Write(release.last()
                 .<KvWrite>map(last -> new KvWrite.All(List.of(update(release.name(), last), revoke)))
@@ -74,7 +74,7 @@ public final class LeadershipCommands {
                 held.lease());
     }
 
-    private static Command claim(Decision.Claim claim) {
+    private static Command claim(LeadershipDecision.Claim claim) {
         String key = LeadershipRecords.HOLDERS.key(claim.name());
         KvValue holder = LeadershipRecords.HOLDERS.write(claim.holder());
         String leader = claim.holder().name();

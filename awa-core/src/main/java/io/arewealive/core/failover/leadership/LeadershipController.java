@@ -7,8 +7,8 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
-import io.arewealive.core.failover.leadership.rules.Decision;
 import io.arewealive.core.failover.leadership.rules.KeptLease;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.LeaseLosses;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
@@ -370,7 +370,7 @@ public final class LeadershipController {
         leadershipStates = snapshot.leadershipStates();
         leaderships.decide(snapshot, now(), context.wall().get()).forEach(this::execute);
         externallyStopped.forEach(name -> keptLeases.compute(
-                name, (key, former) -> leaderships.keptLease(key).orElse(null)));
+                name, (key, previous) -> leaderships.keptLease(key).orElse(null)));
         afterDecisions.forEach(this::isolated);
         afterDecisions.clear();
     }
@@ -380,17 +380,17 @@ public final class LeadershipController {
         threads.reportingFailures(Thread.currentThread().getName(), step).run();
     }
 
-    private void execute(Decision decision) {
+    private void execute(LeadershipDecision decision) {
         isolated(() -> dispatch(decision));
     }
 
-    private void dispatch(Decision decision) {
-        if (decision instanceof Decision.Lead lead) {
+    private void dispatch(LeadershipDecision decision) {
+        if (decision instanceof LeadershipDecision.Lead lead) {
             Participation part = heldParticipations.computeIfAbsent(lead.name(), participations::get);
             if (part != null) {
                 part.acquired(lead.token(), lead.untilNanos(), lead.holder());
             }
-        } else if (decision instanceof Decision.Stop stop) {
+        } else if (decision instanceof LeadershipDecision.Stop stop) {
             Participation part = heldParticipations.remove(stop.name());
             if (part == null) {
                 leaderships.stopped(stop.name(), stop.token(), now());
@@ -405,7 +405,7 @@ public final class LeadershipController {
                     }
                 }
             }
-        } else if (decision instanceof Decision.Write write) {
+        } else if (decision instanceof LeadershipDecision.Write write) {
             context.store()
                     .submit(
                             LeadershipCommands.command(write),

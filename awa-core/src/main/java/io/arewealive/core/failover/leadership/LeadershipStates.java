@@ -4,9 +4,9 @@ import io.arewealive.core.base.values.PersistentMap;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.leadership.rules.Candidate;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.PreviousHolder;
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.failover.leadership.rules.LeadershipEnd;
 import io.arewealive.core.records.RecordSnapshot;
@@ -25,24 +25,24 @@ public final class LeadershipStates {
 
     private final PersistentMap<StoredRecord<LeaderRecord>> holders;
     private final PersistentMap<StoredRecord<Candidate>> candidates;
-    private final PersistentMap<Replaced> formerHolders;
+    private final PersistentMap<Replaced> previousHolders;
     private final PersistentMap<LeadershipState> leaderships;
 
     private LeadershipStates() {
         holders = PersistentMap.empty();
         candidates = PersistentMap.empty();
-        formerHolders = PersistentMap.empty();
+        previousHolders = PersistentMap.empty();
         leaderships = PersistentMap.empty();
     }
 
     private LeadershipStates(RecordSnapshot records, LeadershipStates before) {
         holders = records.all(LeadershipRecords.HOLDERS);
         candidates = records.all(LeadershipRecords.CANDIDATES);
-        formerHolders = records.formerHolders();
+        previousHolders = records.previousHolders();
         Set<String> changed = new TreeSet<>(holders.differences(before.holders));
         candidates.differences(before.candidates).forEach(name -> changed.add(LeadershipRecords.leadershipOf(name)));
-        formerHolders
-                .differences(before.formerHolders)
+        previousHolders
+                .differences(before.previousHolders)
                 .forEach(key -> LeadershipRecords.HOLDERS.nameIn(key).ifPresent(changed::add));
         leaderships = before.leaderships.with(changed, this::read);
     }
@@ -78,8 +78,8 @@ public final class LeadershipStates {
                 candidates.withPrefix(name + "/").values().stream()
                         .flatMap(stored -> stored.record().stream())
                         .toList(),
-                Optional.ofNullable(formerHolders.get(LeadershipRecords.HOLDERS.key(name)))
-                        .flatMap(each -> former(name, each)),
+                Optional.ofNullable(previousHolders.get(LeadershipRecords.HOLDERS.key(name)))
+                        .flatMap(each -> previous(name, each)),
                 holder.flatMap(StoredRecord::problemOfLeased));
         return state.equals(LeadershipState.UNKNOWN) ? Optional.empty() : Optional.of(state);
     }
@@ -90,20 +90,20 @@ public final class LeadershipStates {
                 .map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
     }
 
-    private static Optional<FormerHolder> former(String leadership, Replaced replaced) {
+    private static Optional<PreviousHolder> previous(String leadership, Replaced replaced) {
         return LeadershipRecords.HOLDERS
                 .find(leadership, replaced.entry().value())
-                .map(holder -> former(holder, replaced.change()));
+                .map(holder -> previous(holder, replaced.change()));
     }
 
-    private static FormerHolder former(LeaderRecord holder, KvChange change) {
+    private static PreviousHolder previous(LeaderRecord holder, KvChange change) {
         LeadershipEnd end = end(holder, change);
         String reason = switch (end) {
             case RELEASED -> holder.end().orElse(end.text());
             case REVOKED -> end.text() + " by " + change.author();
             case LEASE_EXPIRED, PROCESS_ENDED -> end.text();
         };
-        return new FormerHolder(holder.node(), holder.name(), end, reason);
+        return new PreviousHolder(holder.node(), holder.name(), end, reason);
     }
 
     /** Other nodes replace or delete the record of a holder only after its process has ended. */

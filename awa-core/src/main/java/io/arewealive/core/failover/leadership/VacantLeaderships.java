@@ -30,11 +30,11 @@ public final class VacantLeaderships {
     /** When a status first showed each current vacancy. */
     private final Map<Vacancy, Long> sinceNanos = new HashMap<>();
 
-    /** @param formerToken tells two vacancies apart if no status was read between them */
-    private record Vacancy(String name, long formerToken) {
+    /** @param previousToken tells two vacancies apart if no status was read between them */
+    private record Vacancy(String name, long previousToken) {
         static Vacancy of(String name, RecordSnapshot records) {
-            var former = records.formerHolders().get(LeadershipRecords.HOLDERS.key(name));
-            return new Vacancy(name, former == null ? 0 : former.entry().lease());
+            var previous = records.previousHolders().get(LeadershipRecords.HOLDERS.key(name));
+            return new Vacancy(name, previous == null ? 0 : previous.entry().lease());
         }
     }
 

@@ -2,7 +2,7 @@ package io.arewealive.core.fleet.action;
 
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.UnitState;
@@ -60,8 +60,9 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
      * the restart may have been delayed.
      */
     public Step ofRepair() {
-        return new Step.Observe((found, nanos) ->
-                found.justifies(Evidence.RESTART) ? restart() : Step.failed("it has not begun: the failure is over"));
+        return new Step.Observe((found, nanos) -> found.justifies(JustifiedRepair.RESTART)
+                ? restart()
+                : Step.failed("it has not begun: the failure is over"));
     }
 
     private static Step run(ActionType command, LongFunction<Step> next) {

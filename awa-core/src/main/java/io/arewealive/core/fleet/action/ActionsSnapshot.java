@@ -8,8 +8,8 @@ import io.arewealive.core.consensus.liveness.RendezvousHash;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Prober;
-import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ReplicationRecord;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
@@ -123,7 +123,7 @@ public record ActionsSnapshot(
                 .filter(key -> !key.equals(master)
                         && isServing(key)
                         && replication(key)
-                                .filter(found -> found.state() == Replication.PRIMARY)
+                                .filter(found -> found.state() == ReplicationState.PRIMARY)
                                 .isPresent())
                 .findFirst();
     }
@@ -305,13 +305,14 @@ public record ActionsSnapshot(
     }
 
     private Optional<String> before(Action action) {
-        Action former = action.after().isPresent() ? actions.get(action.after().getAsLong()) : null;
-        if (former == null) {
+        Action previous =
+                action.after().isPresent() ? actions.get(action.after().getAsLong()) : null;
+        if (previous == null) {
             return Optional.empty();
         }
-        long before = former.id();
+        long before = previous.id();
         return Optional.of(
-                former.isStuck()
+                previous.isStuck()
                         ? "for action " + before + ", which failed; see the status for the remedy"
                         : "for action " + before);
     }

@@ -3,8 +3,8 @@ package io.arewealive.core.fleet.action;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Presence;
-import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ReplicationRecord;
+import io.arewealive.core.fleet.service.ReplicationState;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -64,15 +64,15 @@ public record SuccessorCheck(
         }
         ReplicationRecord found = now.replication(key).orElse(null);
         boolean isFresh = found != null && found.checkedFor() == revision;
-        if (found == null || (isFresh && found.state() == Replication.UNKNOWN)) {
+        if (found == null || (isFresh && found.state() == ReplicationState.UNKNOWN)) {
             return withoutCheck(demotion, "the replication state of " + successor() + " is unknown");
         }
-        boolean isReplicating = isFresh && found.state() == Replication.REPLICATING;
+        boolean isReplicating = isFresh && found.state() == ReplicationState.REPLICATING;
         String otherPrimary = now.otherPrimary(action.order().key()).orElse(key);
         return new Step.Observe((primary, later) -> {
             // After a manual failover, the old primary and the successor may both be replicas of a third service. Wait
             // for the next probes of the group to identify that service.
-            if (isReplica(primary) && (found.state() == Replication.REPLICATING || !otherPrimary.equals(key))) {
+            if (isReplica(primary) && (found.state() == ReplicationState.REPLICATING || !otherPrimary.equals(key))) {
                 if (elapsed.compareTo(NEXT_PROBE_TIMEOUT) <= 0) {
                     return again;
                 }
@@ -93,7 +93,7 @@ public record SuccessorCheck(
                 return refuse("has not reported its replication state in time");
             }
             return refuse(
-                    found.state() == Replication.PRIMARY
+                    found.state() == ReplicationState.PRIMARY
                             ? "runs as a second primary"
                             : "is disconnected or still syncing");
         });
@@ -116,7 +116,7 @@ public record SuccessorCheck(
     }
 
     private static boolean isReplica(Observation found) {
-        return found.replication().filter(Replication::isReplica).isPresent();
+        return found.replication().filter(ReplicationState::isReplica).isPresent();
     }
 
     private Step withoutCheck(Step demotion, String why) {

@@ -163,8 +163,7 @@ public record CheckDefinition(String name, Map<String, String> fields) implement
                 }
             }
             return reader.readObject();
-        } catch (RuntimeException
-                | StackOverflowError e) { // excessive nesting has no dedicated parser exception
+        } catch (RuntimeException | StackOverflowError e) { // excessive nesting has no dedicated parser exception
             throw new IllegalArgumentException(
                     "the checks are not a JSON object: "
                             + FailureText.firstLine(e)

@@ -92,7 +92,9 @@ record CheckRunner(
         CheckResult result;
         if (found.isHealthy()) {
             result = CheckResult.of(node.get(), check.name(), CheckState.OK, "");
-        } else if (batch.repairs() && check.action().isPresent() && found.justifies(Observation.Evidence.ONE_ACTION)) {
+        } else if (batch.repairs()
+                && check.action().isPresent()
+                && found.justifies(Observation.JustifiedRepair.ONE_ACTION)) {
             result = repair(check, batch, probe, found);
         } else {
             CheckState state = found.code() == StateCode.UNKNOWN ? CheckState.UNKNOWN : CheckState.FAILED;

@@ -11,9 +11,9 @@ import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
-import io.arewealive.core.fleet.rules.Decision;
 import io.arewealive.core.fleet.rules.FleetView;
 import io.arewealive.core.fleet.rules.TargetController;
+import io.arewealive.core.fleet.rules.TargetDecision;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Prober;
@@ -179,7 +179,7 @@ public final class MonitorLoop {
             }
             if (scheduler.isProbed(target)) {
                 isolation.accept("the monitoring of " + target.definition().key(), () -> {
-                    for (Decision decision :
+                    for (TargetDecision decision :
                             target.decide(view, targets.dependencyOf(target.definition()), canWrite, now())) {
                         execute(target, decision, view, all);
                     }
@@ -220,8 +220,8 @@ public final class MonitorLoop {
         }
         String key = ServiceRecords.PROBERS.key(id);
         List<KvWrite> renames = stored.map(Prober::name)
-                .filter(former -> !former.equals(current.name()))
-                .map(former -> RenamedChecks.writes(view.records(), former, current.name()))
+                .filter(previous -> !previous.equals(current.name()))
+                .map(previous -> RenamedChecks.writes(view.records(), previous, current.name()))
                 .orElse(List.of());
         if (!renames.isEmpty()) {
             write(key, new Change(renames, List.of()));
@@ -244,32 +244,32 @@ public final class MonitorLoop {
                         .equals(Optional.of(view.status().viewerId()));
     }
 
-    private void execute(TargetController target, Decision decision, FleetView view, RecordSnapshot all) {
+    private void execute(TargetController target, TargetDecision decision, FleetView view, RecordSnapshot all) {
         String key = target.definition().key();
         RegistrySnapshot records = view.records();
-        if (decision instanceof Decision.Store store) {
+        if (decision instanceof TargetDecision.Store store) {
             KvWrite write = ServiceRecords.STATES.writeAt(
                     records.stateRevision(key), key, store.change().record());
             write(
                     key,
                     new Change(List.of(write), store.change().notice().stream().toList()));
-        } else if (decision instanceof Decision.EndStop) {
+        } else if (decision instanceof TargetDecision.EndStop) {
             write(
                     ServiceRecords.DESIRED_STATES.key(key),
                     new Change(records.desiredStateWrite(
                             key, records.desiredState(key).stopped(false))));
-        } else if (decision instanceof Decision.Restart restart) {
+        } else if (decision instanceof TargetDecision.Restart restart) {
             if (all.isComplete() && hasRoomForAction(view)) {
                 // Submit one restart at a time, because each restart takes the next action id.
                 write(ActionRecords.LAST_ID.key(""), restart(target.definition(), restart.record(), view, all));
             }
-        } else if (decision instanceof Decision.RunAction run) {
+        } else if (decision instanceof TargetDecision.RunAction run) {
             runAction(target, run.cause());
-        } else if (decision instanceof Decision.AskSystemd) {
+        } else if (decision instanceof TargetDecision.AskSystemd) {
             askSystemd(target);
-        } else if (decision instanceof Decision.ProbeSoon soon) {
+        } else if (decision instanceof TargetDecision.ProbeSoon soon) {
             scheduler.probeSoon(soon.target());
-        } else if (decision instanceof Decision.ProbeAgain) {
+        } else if (decision instanceof TargetDecision.ProbeAgain) {
             scheduler.probeNow(target);
         }
     }

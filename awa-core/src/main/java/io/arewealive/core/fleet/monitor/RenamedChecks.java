@@ -17,14 +17,14 @@ final class RenamedChecks {
      * Returns the writes that are still needed to migrate the checks to the node's new name. The node makes these
      * writes before it updates its own record, so that record keeps the old name until the migration is complete.
      */
-    static List<KvWrite> writes(RegistrySnapshot records, String former, String name) {
+    static List<KvWrite> writes(RegistrySnapshot records, String previous, String name) {
         List<KvWrite> writes = new ArrayList<>();
         records.checks().forEach((check, stored) -> {
             stored.record()
-                    .filter(each -> each.nodes().patterns().contains(former))
-                    .map(each -> each.withNodes(each.nodes().renamed(former, name)))
+                    .filter(each -> each.nodes().patterns().contains(previous))
+                    .map(each -> each.withNodes(each.nodes().renamed(previous, name)))
                     .ifPresent(next -> writes.add(ServiceRecords.CHECKS.writeAt(stored.revision(), check, next)));
-            DesiredServiceState desired = records.desiredState(new LocalCheck(check, former).key());
+            DesiredServiceState desired = records.desiredState(new LocalCheck(check, previous).key());
             String key = new LocalCheck(check, name).key();
             if (desired.maintenance().isPresent() && records.desiredRevision(key) == 0) {
                 writes.add(records.desiredStateWrite(key, desired));

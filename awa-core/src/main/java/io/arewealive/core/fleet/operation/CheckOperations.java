@@ -65,13 +65,14 @@ public record CheckOperations(OperationContext context) {
                 List<KvWrite> writes = new ArrayList<>();
                 List<ClusterEventDraft> events = new ArrayList<>();
                 all.forEach((name, check) -> {
-                    Optional<ScheduledCheck> former = records.find(ServiceRecords.CHECKS, name);
-                    if (former.filter(check::isEquivalent).isPresent()) {
+                    Optional<ScheduledCheck> previous = records.find(ServiceRecords.CHECKS, name);
+                    if (previous.filter(check::isEquivalent).isPresent()) {
                         return;
                     }
                     writes.add(
                             ServiceRecords.CHECKS.writeAt(records.revision(ServiceRecords.CHECKS, name), name, check));
-                    if (former.filter(old -> old.check().equals(check.check())).isEmpty()) {
+                    if (previous.filter(old -> old.check().equals(check.check()))
+                            .isEmpty()) {
                         deleteResults(
                                 name,
                                 " was replaced by a different check",
@@ -186,9 +187,9 @@ public record CheckOperations(OperationContext context) {
             List<KvWrite> writes = new ArrayList<>();
             for (CheckStatus check : selected) {
                 String key = Level.CHECKS.key(check.subject());
-                DesiredServiceState former = registry.desiredState(key);
-                DesiredServiceState next = change.apply(check, former);
-                if (!next.equals(former)) {
+                DesiredServiceState previous = registry.desiredState(key);
+                DesiredServiceState next = change.apply(check, previous);
+                if (!next.equals(previous)) {
                     writes.add(ServiceRecords.DESIRED_STATES.writeAt(
                             records.revision(ServiceRecords.DESIRED_STATES, key), key, next));
                 }

@@ -40,7 +40,7 @@ final class CapacityProbe implements HostProbe, ProbeContext.ContextAware {
     private CapacityProbe(PartSettings settings, Source source) {
         this.source = source;
         this.minimum =
-                Limits.find(settings, "min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
+                ProbeLimits.find(settings, "min", CapacityProbe::requireAmount).orElse(DEFAULT_MINIMUM);
     }
 
     private static String requireAmount(String minimum) {

@@ -1,7 +1,7 @@
 package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.security.ClientTls;
 import io.arewealive.heartbeat.StateCode;
@@ -52,7 +52,7 @@ record CertificateExpiry(Duration least, Optional<Path> trust) {
                         end(own).isBefore(now) ? StateCode.WRONG_ANSWER : StateCode.CERTIFICATE_ENDS,
                         "the certificate" + (end.equals(end(own)) ? "" : " of its issuer") + " is valid until " + end,
                         Presence.SERVING,
-                        Evidence.ACTION))
+                        JustifiedRepair.ACTION))
                 .orElse(Observation.HEALTHY);
     }
 

@@ -1,7 +1,7 @@
 package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
@@ -121,7 +121,7 @@ public final class CommandProbe implements ObservingProbe, ProbeContext.ContextA
                     StateCode.WRONG_ANSWER,
                     firstLine(run).orElse("it did not finish"),
                     Presence.SILENT,
-                    Evidence.RESTART);
+                    JustifiedRepair.RESTART);
         }
         int code = (int) run.exitCode().getAsLong();
         String withCode =
@@ -134,11 +134,11 @@ public final class CommandProbe implements ObservingProbe, ProbeContext.ContextA
                         StateCode.WRONG_ANSWER,
                         ended(code, run),
                         PLUGIN_FAILURE.matcher(ended(code, run)).matches() ? Presence.UNKNOWN : Presence.ABSENT,
-                        Evidence.RESTART);
+                        JustifiedRepair.RESTART);
             case UNKNOWN -> Observation.unknown(ended(code, run));
             case NOT_EXECUTABLE, NOT_FOUND ->
-                Observation.of(StateCode.WRONG_ANSWER, withCode, Presence.UNKNOWN, Evidence.ONE_ACTION);
-            default -> Observation.of(StateCode.WRONG_ANSWER, withCode, Presence.ABSENT, Evidence.RESTART);
+                Observation.of(StateCode.WRONG_ANSWER, withCode, Presence.UNKNOWN, JustifiedRepair.ONE_ACTION);
+            default -> Observation.of(StateCode.WRONG_ANSWER, withCode, Presence.ABSENT, JustifiedRepair.RESTART);
         };
     }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.security.ClientTls;
@@ -124,7 +124,7 @@ final class HttpProbe implements ObservingProbe {
         try {
             tls = tls(now);
         } catch (InitException e) {
-            return Observation.of(silent(), ProbeCalls.reason(e), Presence.UNKNOWN, Evidence.ACTION);
+            return Observation.of(silent(), ProbeCalls.reason(e), Presence.UNKNOWN, JustifiedRepair.ACTION);
         }
         int millis = Math.toIntExact(timeout.toMillis());
         SocketException failure;
@@ -188,22 +188,21 @@ final class HttpProbe implements ObservingProbe {
         try {
             connection.connect();
             // Read the certificates first, because they are unavailable after a response without a body.
-            Certificate[] certificates = connection instanceof HttpsURLConnection https
-                    ? https.getServerCertificates()
-                    : new Certificate[0];
+            Certificate[] certificates =
+                    connection instanceof HttpsURLConnection https ? https.getServerCertificates() : new Certificate[0];
             int status = connection.getResponseCode();
             if (statuses.isEmpty()
                     ? status < MIN_SUCCESS_STATUS || status >= MIN_ERROR_STATUS
                     : !statuses.contains(status)) {
                 return Observation.of(
-                        StateCode.WRONG_ANSWER, "it answered " + status, Presence.ANSWERING, evidenceOf(status));
+                        StateCode.WRONG_ANSWER, "it answered " + status, Presence.ANSWERING, repairFor(status));
             }
             if (expected.isPresent() && !contains(connection, expected.get())) {
                 return Observation.of(
                         StateCode.WRONG_ANSWER,
                         "the response does not contain \"" + expected.get() + "\"",
                         Presence.ANSWERING,
-                        Evidence.RESTART);
+                        JustifiedRepair.RESTART);
             }
             return new CertificateExpiry(minValidity, trust).check(now, certificates);
         } finally {
@@ -215,11 +214,13 @@ final class HttpProbe implements ObservingProbe {
      * Returns the repair that an unexpected HTTP status justifies. Only an error in the server itself suggests that a
      * restart will help.
      */
-    private static Evidence evidenceOf(int status) {
+    private static JustifiedRepair repairFor(int status) {
         if (REFUSALS.contains(status)) {
-            return Evidence.NONE;
+            return JustifiedRepair.NONE;
         }
-        return status >= MIN_SERVER_ERROR_STATUS && !OF_GATEWAY.contains(status) ? Evidence.RESTART : Evidence.ACTION;
+        return status >= MIN_SERVER_ERROR_STATUS && !OF_GATEWAY.contains(status)
+                ? JustifiedRepair.RESTART
+                : JustifiedRepair.ACTION;
     }
 
     /**

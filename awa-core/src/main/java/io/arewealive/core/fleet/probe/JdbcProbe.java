@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.probe;
 import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.heartbeat.Probe;
@@ -56,7 +56,7 @@ final class JdbcProbe implements ObservingProbe {
             StateCode.STATEMENT_FAILED,
             ProbeCalls.NO_RESTART + "the login succeeded, but the query timed out or was canceled; look for locks",
             Presence.ANSWERING,
-            Evidence.NONE);
+            JustifiedRepair.NONE);
 
     private final String url;
     private final Properties login = new Properties();
@@ -132,10 +132,13 @@ final class JdbcProbe implements ObservingProbe {
         } catch (SQLException e) {
             if (JdbcErrors.isRefusalOfServer(e)) {
                 return Observation.of(
-                        silent(), ProbeCalls.NO_RESTART + ProbeCalls.reason(e), Presence.ANSWERING, Evidence.NONE);
+                        silent(),
+                        ProbeCalls.NO_RESTART + ProbeCalls.reason(e),
+                        Presence.ANSWERING,
+                        JustifiedRepair.NONE);
             }
             if (!hasLoggedIn && !ProbeCalls.isCausedBy(e, IOException.class) && isPortClosed(timeout)) {
-                return Observation.of(silent(), ProbeCalls.reason(e), Presence.REFUSED, Evidence.RESTART);
+                return Observation.of(silent(), ProbeCalls.reason(e), Presence.REFUSED, JustifiedRepair.RESTART);
             }
             throw e;
         }
@@ -174,7 +177,7 @@ final class JdbcProbe implements ObservingProbe {
                 StateCode.STATEMENT_FAILED,
                 String.valueOf(e.getMessage()),
                 Presence.ANSWERING,
-                needsRestart ? Evidence.RESTART : Evidence.ACTION);
+                needsRestart ? JustifiedRepair.RESTART : JustifiedRepair.ACTION);
     }
 
     private static Optional<SQLException> execute(Connection connection, String query, int seconds) {

@@ -2,7 +2,7 @@ package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.Probe;
@@ -72,8 +72,8 @@ public final class ProbeCalls {
     /** Returns the result for a probe that has timed out. */
     public static Observation timedOut(Probe probe, Duration timeout) {
         Optional<Observation> partial = probe instanceof ObservingProbe own ? own.partialResult() : Optional.empty();
-        return partial.orElseGet(() ->
-                noResponse(probe, "no answer within " + Units.format(timeout), Presence.SILENT, Evidence.RESTART));
+        return partial.orElseGet(() -> noResponse(
+                probe, "no answer within " + Units.format(timeout), Presence.SILENT, JustifiedRepair.RESTART));
     }
 
     /**
@@ -82,19 +82,21 @@ public final class ProbeCalls {
      */
     private static Observation failed(Probe probe, Throwable e) {
         if (isCausedBy(e, ConnectException.class)) {
-            return noResponse(probe, reason(e), Presence.REFUSED, Evidence.RESTART);
+            return noResponse(probe, reason(e), Presence.REFUSED, JustifiedRepair.RESTART);
         }
         if (BROKEN_CONNECTION.stream().anyMatch(type -> isCausedBy(e, type))
                 && !isCausedBy(e, NoRouteToHostException.class)) {
-            return noResponse(probe, reason(e), Presence.SILENT, Evidence.RESTART);
+            return noResponse(probe, reason(e), Presence.SILENT, JustifiedRepair.RESTART);
         }
         Presence presence = isCausedBy(e, SSLException.class) ? Presence.ANSWERING : Presence.SILENT;
-        return noResponse(probe, reason(e), presence, Evidence.ACTION);
+        return noResponse(probe, reason(e), presence, JustifiedRepair.ACTION);
     }
 
-    private static Observation noResponse(Probe probe, String why, Presence presence, Evidence evidence) {
+    private static Observation noResponse(Probe probe, String why, Presence presence, JustifiedRepair justifiedRepair) {
         StateCode code = silent(probe);
-        return code == StateCode.UNKNOWN ? Observation.unknown(why) : Observation.of(code, why, presence, evidence);
+        return code == StateCode.UNKNOWN
+                ? Observation.unknown(why)
+                : Observation.of(code, why, presence, justifiedRepair);
     }
 
     static boolean isCausedBy(Throwable e, Class<? extends Throwable> type) {

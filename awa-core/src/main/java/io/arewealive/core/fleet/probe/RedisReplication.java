@@ -2,7 +2,7 @@ package io.arewealive.core.fleet.probe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.settings.ServiceSettings;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -49,7 +49,7 @@ public final class RedisReplication implements ReplicationProbe.Source {
     }
 
     @Override
-    public Replication read(Duration timeout) throws IOException {
+    public ReplicationState read(Duration timeout) throws IOException {
         int millis = Math.toIntExact(timeout.toMillis());
         for (InetAddress address : InetAddress.getAllByName(host)) {
             try (var socket = new Socket()) {
@@ -63,13 +63,15 @@ public final class RedisReplication implements ReplicationProbe.Source {
                 // Try the next address, as a normal client would.
             }
         }
-        return Replication.UNKNOWN;
+        return ReplicationState.UNKNOWN;
     }
 
-    private static Replication parse(List<String> info) {
+    private static ReplicationState parse(List<String> info) {
         if (info.contains("role:slave")) { // the link is up only after the initial sync
-            return info.contains("master_link_status:up") ? Replication.REPLICATING : Replication.DISCONNECTED;
+            return info.contains("master_link_status:up")
+                    ? ReplicationState.REPLICATING
+                    : ReplicationState.DISCONNECTED;
         }
-        return info.contains("role:master") ? Replication.PRIMARY : Replication.UNKNOWN;
+        return info.contains("role:master") ? ReplicationState.PRIMARY : ReplicationState.UNKNOWN;
     }
 }

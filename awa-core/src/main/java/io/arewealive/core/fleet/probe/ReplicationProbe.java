@@ -1,7 +1,7 @@
 package io.arewealive.core.fleet.probe;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.exec.Execution;
@@ -23,7 +23,7 @@ public final class ReplicationProbe implements ObservingProbe {
     /** Asks a running service for its replication state. */
     @FunctionalInterface
     public interface Source {
-        Replication read(Duration timeout) throws IOException, InterruptedException;
+        ReplicationState read(Duration timeout) throws IOException, InterruptedException;
     }
 
     public ReplicationProbe(Probe health, Source source) {
@@ -36,7 +36,7 @@ public final class ReplicationProbe implements ObservingProbe {
         return timeout -> {
             Execution run = exec.runUnrecorded(
                     "replication of " + service, ProgramCall.of(List.of("/bin/sh", "-c", command), timeout));
-            return run.isDone() ? Replication.of(run.out().strip()) : Replication.UNKNOWN;
+            return run.isDone() ? ReplicationState.of(run.out().strip()) : ReplicationState.UNKNOWN;
         };
     }
 
@@ -47,11 +47,11 @@ public final class ReplicationProbe implements ObservingProbe {
         if (!found.serves()) {
             return found;
         }
-        partial = Optional.of(found.with(Replication.UNKNOWN));
+        partial = Optional.of(found.with(ReplicationState.UNKNOWN));
         try {
             return found.with(source.read(timeout));
         } catch (IOException e) {
-            return found.with(Replication.UNKNOWN);
+            return found.with(ReplicationState.UNKNOWN);
         }
     }
 

@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.probe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.heartbeat.Probe;
@@ -187,13 +187,16 @@ public final class TcpProbe implements ObservingProbe {
                 return Observation.HEALTHY;
             } else if (text.startsWith("-LOADING ")) {
                 return Observation.of(
-                        silent, ProbeCalls.NO_RESTART + "it is loading its data", Presence.ANSWERING, Evidence.NONE);
+                        silent,
+                        ProbeCalls.NO_RESTART + "it is loading its data",
+                        Presence.ANSWERING,
+                        JustifiedRepair.NONE);
             } else if (TOO_MANY_CLIENTS.matcher(text).lookingAt()) {
                 return Observation.of(
                         StateCode.WRONG_ANSWER,
                         ProbeCalls.NO_RESTART + "it has too many clients",
                         Presence.ANSWERING,
-                        Evidence.NONE);
+                        JustifiedRepair.NONE);
             } else if (text.startsWith("-") && text.endsWith("\n") && expected.contains(PONG)) {
                 break; // stop reading: Redis keeps the connection open after an error
             }
@@ -208,6 +211,6 @@ public final class TcpProbe implements ObservingProbe {
                         : "it responded \"" + text.substring(0, Math.min(text.length(), MAX_QUOTED)) + "\", not \""
                                 + String.join("\" or \"", expected) + "\"",
                 Presence.ANSWERING,
-                isRedisError ? Evidence.ACTION : Evidence.RESTART);
+                isRedisError ? JustifiedRepair.ACTION : JustifiedRepair.RESTART);
     }
 }

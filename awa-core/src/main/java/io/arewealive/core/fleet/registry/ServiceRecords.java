@@ -8,14 +8,14 @@ import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.Prober;
-import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ReplicationRecord;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ScheduledCheck;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.fleet.service.Ties;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import io.arewealive.core.records.RecordBuilder;
 import io.arewealive.core.records.RecordFields;
 import io.arewealive.core.records.RecordType;
@@ -159,7 +159,7 @@ public final class ServiceRecords {
                     .put("node", restarts.node())
                     .put("reason", restarts.reason()),
             fields -> new RestartRecord(
-                    new Repetitions(Math.max(1, fields.integer("count")), fields.time("first"), fields.time("last")),
+                    new FailureSeries(Math.max(1, fields.integer("count")), fields.time("first"), fields.time("last")),
                     fields.text("node"),
                     fields.text("reason")));
 
@@ -181,7 +181,7 @@ public final class ServiceRecords {
 
     private static ReplicationRecord replication(RecordFields fields) {
         return new ReplicationRecord(
-                Replication.of(fields.text("state")),
+                ReplicationState.of(fields.text("state")),
                 fields.text("role"),
                 fields.flag("lasting"),
                 fields.number("checkedFor"));

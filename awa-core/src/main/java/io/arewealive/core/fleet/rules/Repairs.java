@@ -3,9 +3,9 @@ package io.arewealive.core.fleet.rules;
 import io.arewealive.core.fleet.service.CheckRepair;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.ServiceDefinition;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import io.arewealive.heartbeat.StateCode;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,14 +14,14 @@ import java.util.OptionalLong;
 /** Collects the evidence that one target needs a repair, and tracks the progress of that repair. Not thread-safe. */
 final class Repairs {
     private final ServiceDefinition definition;
-    private final Optional<Evidence> required;
+    private final Optional<JustifiedRepair> required;
     private Phase phase = Phase.WATCHING;
     private long phaseEndNanos;
-    private Optional<Observation> evidence = Optional.empty();
+    private Optional<Observation> repairableFailure = Optional.empty();
     private int failuresInRow;
     private boolean isForbidden;
     private Failure failure = new Failure();
-    private Repetitions series = Repetitions.NONE;
+    private FailureSeries series = FailureSeries.NONE;
 
     private enum Phase {
         WATCHING,
@@ -44,8 +44,8 @@ final class Repairs {
         this.definition = definition;
         Handling handling = definition.handling();
         this.required = handling.restarts()
-                ? Optional.of(Evidence.RESTART)
-                : handling.action().map(any -> Evidence.ONE_ACTION);
+                ? Optional.of(JustifiedRepair.RESTART)
+                : handling.action().map(any -> JustifiedRepair.ONE_ACTION);
     }
 
     /**
@@ -62,16 +62,16 @@ final class Repairs {
             failure = new Failure();
             isForbidden = false;
         }
-        boolean isEvidence = required.filter(found::justifies).isPresent()
-                && !(found.evidence() == Evidence.ONE_ACTION && failure.hasRunForMissingProgram);
-        failuresInRow = isEvidence && !isForbidden ? failuresInRow + 1 : 0;
-        evidence = isEvidence ? Optional.of(found) : Optional.empty();
+        boolean isRepairable = required.filter(found::justifies).isPresent()
+                && !(found.justifiedRepair() == JustifiedRepair.ONE_ACTION && failure.hasRunForMissingProgram);
+        failuresInRow = isRepairable && !isForbidden ? failuresInRow + 1 : 0;
+        repairableFailure = isRepairable ? Optional.of(found) : Optional.empty();
         return true;
     }
 
     /** Returns true if the latest probe found a failure that a repair might fix. */
-    boolean hasEvidence() {
-        return evidence.isPresent();
+    boolean hasRepairableFailure() {
+        return repairableFailure.isPresent();
     }
 
     /**
@@ -79,7 +79,7 @@ final class Repairs {
      * was allowed count.
      */
     Optional<Observation> confirmedFailure() {
-        return failuresInRow > definition.service().retries() ? evidence : Optional.empty();
+        return failuresInRow > definition.service().retries() ? repairableFailure : Optional.empty();
     }
 
     /** Returns whether further probes should follow soon, to confirm a failure. */
@@ -107,7 +107,7 @@ final class Repairs {
 
     /** Discards the current evidence, so that no repair starts before the next probe. */
     void postpone() {
-        evidence = Optional.empty();
+        repairableFailure = Optional.empty();
     }
 
     /** Discards the evidence, because an action has changed the target. */
@@ -139,7 +139,7 @@ final class Repairs {
         failure.note = Optional.of("its action: " + result.text());
         if (result.outcome() != CheckRepair.Outcome.NOT_RUN) {
             failure.hasRun = true;
-            failure.hasRunForMissingProgram |= cause.evidence() == Evidence.ONE_ACTION;
+            failure.hasRunForMissingProgram |= cause.justifiedRepair() == JustifiedRepair.ONE_ACTION;
             failuresInRow = 0;
         }
     }

@@ -4,8 +4,8 @@ import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.registry.ReplicationProblems;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Replication;
 import io.arewealive.core.fleet.service.ReplicationRecord;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceEvents;
 import io.arewealive.core.fleet.service.ServiceRecord;
@@ -63,7 +63,7 @@ final class ReplicationReports {
     }
 
     private static boolean hasKnownState(Observation found) {
-        return found.replication().orElse(Replication.UNKNOWN) != Replication.UNKNOWN;
+        return found.replication().orElse(ReplicationState.UNKNOWN) != ReplicationState.UNKNOWN;
     }
 
     /**
@@ -120,14 +120,14 @@ final class ReplicationReports {
         return Optional.of(new ServiceEvents(record.withReplication(now), change.flatMap(ServiceEvents::notice)));
     }
 
-    private Optional<Replication> stateOf(ServiceRecord record, Optional<ReplicationRecord> before) {
+    private Optional<ReplicationState> stateOf(ServiceRecord record, Optional<ReplicationRecord> before) {
         return record.responds() && latest.isPresent()
                 ? latest.get().replication()
-                : before.map(any -> Replication.UNKNOWN);
+                : before.map(any -> ReplicationState.UNKNOWN);
     }
 
     private ReplicationRecord describe(
-            Replication state, Optional<ReplicationRecord> before, FleetView view, long nanos) {
+            ReplicationState state, Optional<ReplicationRecord> before, FleetView view, long nanos) {
         String role = view.records()
                 .desiredState(definition.key())
                 .role()

@@ -9,7 +9,7 @@ import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceRecord;
 import io.arewealive.core.fleet.service.UnitState;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import io.arewealive.heartbeat.StateCode;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,13 +131,13 @@ public final class TargetController {
                 : definition.service().interval();
     }
 
-    /** Passes the result of a {@link Decision.AskSystemd} query to this controller. */
+    /** Passes the result of a {@link TargetDecision.AskSystemd} query to this controller. */
     public void unitsObserved(UnitState state, long nanos) {
         restartDelay.answered(state, nanos);
     }
 
     /**
-     * Passes the result of a {@link Decision.RunAction} to this controller. Returns true if the target should be probed
+     * Passes the result of a {@link TargetDecision.RunAction} to this controller. Returns true if the target should be probed
      * now.
      */
     public boolean actionEnded(Observation cause, CheckRepair.Result result, long nanos) {
@@ -158,8 +158,9 @@ public final class TargetController {
      * @param dependency the controller of the check that this check depends on, on this node
      * @param canWrite whether there is a quorum, and the cluster knows what this node monitors
      */
-    public List<Decision> decide(FleetView view, Optional<TargetController> dependency, boolean canWrite, long nanos) {
-        List<Decision> decisions = new ArrayList<>();
+    public List<TargetDecision> decide(
+            FleetView view, Optional<TargetController> dependency, boolean canWrite, long nanos) {
+        List<TargetDecision> decisions = new ArrayList<>();
         if (canWrite) {
             followCluster(view, decisions);
         }
@@ -168,7 +169,7 @@ public final class TargetController {
         if (isFailing && dependency.filter(other -> !other.isKnownSince(this)).isPresent()) {
             if (confirmed.filter(found -> !found.isHealthy()).isPresent()) {
                 // Probe the dependency early, because it may be the cause of this failure.
-                decisions.add(new Decision.ProbeSoon(dependency.get()));
+                decisions.add(new TargetDecision.ProbeSoon(dependency.get()));
             }
             return decisions;
         }
@@ -177,12 +178,12 @@ public final class TargetController {
                 .map(any -> KnownCauses.failedDependency(definition.info().cluster()));
         boolean wasBlocked = isRepairBlocked();
         awaitsEndOfPause = awaitsEndOfPause && isPausing(view);
-        if (repairs.hasEvidence()) {
+        if (repairs.hasRepairableFailure()) {
             decideRepair(view, failedDependency, canWrite, nanos).ifPresent(decisions::add);
         }
         if (wasBlocked && !isRepairBlocked()) {
             // A repair is allowed again, so probe early. The next regular probe may be an hour away.
-            decisions.add(new Decision.ProbeSoon(this));
+            decisions.add(new TargetDecision.ProbeSoon(this));
         }
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
             confirmed
@@ -191,7 +192,7 @@ public final class TargetController {
                             reports.next(repairs.describe(found, view.now()), failedDependency, view, nanos),
                             view,
                             nanos))
-                    .ifPresent(change -> decisions.add(new Decision.Store(change)));
+                    .ifPresent(change -> decisions.add(new TargetDecision.Store(change)));
         }
         return decisions;
     }
@@ -208,7 +209,7 @@ public final class TargetController {
     }
 
     /** Reacts to changes that operators and other nodes have made, such as a new desired state or a handover. */
-    private void followCluster(FleetView view, List<Decision> decisions) {
+    private void followCluster(FleetView view, List<TargetDecision> decisions) {
         String key = definition.key();
         long revision = view.records().desiredRevision(key);
         boolean hasChanged = desiredRevision.isPresent() && desiredRevision.getAsLong() != revision;
@@ -217,24 +218,24 @@ public final class TargetController {
             results.expectChange();
             reports.expectChange();
             repairs.startOver();
-            decisions.add(new Decision.ProbeAgain());
+            decisions.add(new TargetDecision.ProbeAgain());
         } else if (isReporter
                 && results.confirmed().isEmpty()
                 && view.available().stream().anyMatch(other -> other.cannotReach(key))) {
             results.expectChange(); // skip the retries, because another node has already made them
-            decisions.add(new Decision.ProbeSoon(this));
+            decisions.add(new TargetDecision.ProbeSoon(this));
         }
         if (isReporter && replication.takeRequest(view)) {
-            decisions.add(new Decision.ProbeAgain());
+            decisions.add(new TargetDecision.ProbeAgain());
         }
         // Clear a requested stop once the service responds again. Otherwise, the stop would mute a later crash of a
         // service that was started manually or by a reboot.
         if (isReporter && view.records().hasRespondedSinceStop(key)) {
-            decisions.add(new Decision.EndStop());
+            decisions.add(new TargetDecision.EndStop());
         }
     }
 
-    private Optional<Decision> decideRepair(
+    private Optional<TargetDecision> decideRepair(
             FleetView view, Optional<String> failedDependency, boolean canWrite, long nanos) {
         var rules = new RepairRules(view);
         if (definition.handling().restarts()) {
@@ -249,10 +250,10 @@ public final class TargetController {
             return Optional.empty();
         }
         cause.ifPresent(any -> repairs.actionBegins());
-        return cause.map(Decision.RunAction::new);
+        return cause.map(TargetDecision.RunAction::new);
     }
 
-    private Optional<Decision> decideRestart(RepairRules rules, boolean canWrite, long nanos) {
+    private Optional<TargetDecision> decideRestart(RepairRules rules, boolean canWrite, long nanos) {
         FleetView view = rules.view();
         Optional<String> ofService = rules.ofService(definition.key());
         Optional<String> ofNode = rules.ofThisNode(definition);
@@ -269,7 +270,7 @@ public final class TargetController {
         }
         repairs.setForbidden(ofService.isPresent() || local.isPresent(), note.map(why -> "not restarted: " + why));
         if (asksSystemd) {
-            return Optional.of(new Decision.AskSystemd());
+            return Optional.of(new TargetDecision.AskSystemd());
         }
         Optional<Observation> cause = repairs.confirmedFailure();
         if (cause.isPresent() && canWrite && restartDelay.isUpToDate() && rules.isAgreed(definition, isReporter)) {
@@ -278,17 +279,17 @@ public final class TargetController {
         return Optional.empty();
     }
 
-    private Optional<Decision> restart(Observation cause, FleetView view) {
-        Optional<RestartRecord> former = view.records().restarts(definition.key());
+    private Optional<TargetDecision> restart(Observation cause, FleetView view) {
+        Optional<RestartRecord> previous = view.records().restarts(definition.key());
         if (isPausing(view)) {
             awaitsEndOfPause = true;
             repairs.postpone();
             return Optional.empty();
         }
-        Repetitions series =
-                former.map(RestartRecord::series).orElse(Repetitions.NONE).with(view.now());
-        return Optional.of(
-                new Decision.Restart(new RestartRecord(series, view.status().viewer(), cause.text())));
+        FailureSeries series =
+                previous.map(RestartRecord::series).orElse(FailureSeries.NONE).with(view.now());
+        return Optional.of(new TargetDecision.Restart(
+                new RestartRecord(series, view.status().viewer(), cause.text())));
     }
 
     /** Returns true if this check's confirmed state is a failure. */

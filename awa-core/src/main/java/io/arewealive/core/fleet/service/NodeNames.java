@@ -28,9 +28,10 @@ public record NodeNames(List<String> patterns) {
         return new NodeNames(patterns);
     }
 
-    public NodeNames renamed(String former, String name) {
-        return new NodeNames(
-                patterns.stream().map(each -> each.equals(former) ? name : each).toList());
+    public NodeNames renamed(String previous, String name) {
+        return new NodeNames(patterns.stream()
+                .map(each -> each.equals(previous) ? name : each)
+                .toList());
     }
 
     public boolean contains(String node) {

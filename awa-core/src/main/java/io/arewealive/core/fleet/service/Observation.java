@@ -11,18 +11,18 @@ import java.util.regex.Pattern;
  * @param code the state to show; the target is healthy if it is running
  * @param detail a human-readable description
  * @param presence whether the target is running and responding
- * @param evidence which repair the result would justify
+ * @param justifiedRepair which repair the result would justify
  * @param replication the replication state; empty if the probe did not query it
  */
 public record Observation(
         StateCode code,
         Optional<String> detail,
         Presence presence,
-        Evidence evidence,
-        Optional<Replication> replication) {
+        JustifiedRepair justifiedRepair,
+        Optional<ReplicationState> replication) {
 
     public static final Observation HEALTHY =
-            new Observation(StateCode.RUNNING, Optional.empty(), Presence.SERVING, Evidence.NONE);
+            new Observation(StateCode.RUNNING, Optional.empty(), Presence.SERVING, JustifiedRepair.NONE);
 
     /** Matches the output of a Nagios plugin with a WARNING result. */
     private static final Pattern PLUGIN_WARNING = Pattern.compile("([A-Z_]+ WARNING|WARNING -).*");
@@ -46,7 +46,7 @@ public record Observation(
     /**
      * The kind of repair that a probe result justifies. Each level also justifies the repairs of the levels before it.
      */
-    public enum Evidence {
+    public enum JustifiedRepair {
         /** Justifies no repair, because a repair would not help or would prolong the failure. */
         NONE,
         /** Justifies a single run of a check's repair action, which may be meant to install a missing program. */
@@ -57,17 +57,17 @@ public record Observation(
         RESTART
     }
 
-    private Observation(StateCode code, Optional<String> detail, Presence presence, Evidence evidence) {
-        this(code, detail, presence, evidence, Optional.empty());
+    private Observation(StateCode code, Optional<String> detail, Presence presence, JustifiedRepair justifiedRepair) {
+        this(code, detail, presence, justifiedRepair, Optional.empty());
     }
 
-    public static Observation of(StateCode code, String detail, Presence presence, Evidence evidence) {
-        return new Observation(code, Optional.of(detail), presence, evidence);
+    public static Observation of(StateCode code, String detail, Presence presence, JustifiedRepair justifiedRepair) {
+        return new Observation(code, Optional.of(detail), presence, justifiedRepair);
     }
 
     /** Returns the result of a probe that could not determine the state. */
     public static Observation unknown(String why) {
-        return of(StateCode.UNKNOWN, why, Presence.UNKNOWN, Evidence.NONE);
+        return of(StateCode.UNKNOWN, why, Presence.UNKNOWN, JustifiedRepair.NONE);
     }
 
     /**
@@ -80,7 +80,7 @@ public record Observation(
         return isWarning ? byCode(finding).with(Presence.SERVING) : byCode(finding);
     }
 
-    /** Converts a finding, deriving the presence and the evidence from its state code alone. */
+    /** Converts a finding, deriving the presence and the justified repair from its state code alone. */
     public static Observation byCode(Finding finding) {
         Presence presence = switch (finding.code()) {
             case RUNNING, CERTIFICATE_ENDS -> Presence.SERVING;
@@ -89,14 +89,15 @@ public record Observation(
             case SILENT, DATABASE_SILENT, MEMCACHED_SILENT, PENDING -> Presence.SILENT;
             default -> Presence.UNKNOWN;
         };
-        Evidence evidence;
+        JustifiedRepair justifiedRepair;
         if (finding.code() == StateCode.RUNNING || finding.code() == StateCode.UNKNOWN) {
-            evidence = Evidence.NONE;
+            justifiedRepair = JustifiedRepair.NONE;
         } else {
-            evidence =
-                    presence == Presence.SERVING || presence == Presence.UNKNOWN ? Evidence.ACTION : Evidence.RESTART;
+            justifiedRepair = presence == Presence.SERVING || presence == Presence.UNKNOWN
+                    ? JustifiedRepair.ACTION
+                    : JustifiedRepair.RESTART;
         }
-        return new Observation(finding.code(), finding.detail(), presence, evidence);
+        return new Observation(finding.code(), finding.detail(), presence, justifiedRepair);
     }
 
     public boolean isHealthy() {
@@ -107,8 +108,8 @@ public record Observation(
         return presence == Presence.SERVING;
     }
 
-    public boolean justifies(Evidence repair) {
-        return evidence.compareTo(repair) >= 0;
+    public boolean justifies(JustifiedRepair repair) {
+        return justifiedRepair.compareTo(repair) >= 0;
     }
 
     /** Returns the detail, or else the name of the state. */
@@ -117,15 +118,15 @@ public record Observation(
     }
 
     public Observation with(Presence other) {
-        return new Observation(code, detail, other, evidence, replication);
+        return new Observation(code, detail, other, justifiedRepair, replication);
     }
 
     public Observation with(StateCode other, Optional<String> text) {
-        return new Observation(other, text, presence, evidence, replication);
+        return new Observation(other, text, presence, justifiedRepair, replication);
     }
 
-    public Observation with(Replication state) {
-        return new Observation(code, detail, presence, evidence, Optional.of(state));
+    public Observation with(ReplicationState state) {
+        return new Observation(code, detail, presence, justifiedRepair, Optional.of(state));
     }
 
     public Finding finding() {

@@ -8,9 +8,9 @@ package io.arewealive.core.fleet.service;
  * @param checkedFor the revision of a running demote action that started before the probe, or 0 if there is none. The
  *     revision proves to that action that the state is fresh
  */
-public record ReplicationRecord(Replication state, String role, boolean isLasting, long checkedFor) {
+public record ReplicationRecord(ReplicationState state, String role, boolean isLasting, long checkedFor) {
 
     public boolean isAbnormal() {
-        return state == Replication.DISCONNECTED || state.contradicts(role);
+        return state == ReplicationState.DISCONNECTED || state.contradicts(role);
     }
 }

@@ -1,7 +1,7 @@
 package io.arewealive.core.fleet.service;
 
 import io.arewealive.core.base.values.Backoff;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -12,7 +12,7 @@ import java.time.Instant;
  * @param node the name of the node that began the latest restart
  * @param reason the failure that caused the latest restart
  */
-public record RestartRecord(Repetitions series, String node, String reason) {
+public record RestartRecord(FailureSeries series, String node, String reason) {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
@@ -36,6 +36,6 @@ public record RestartRecord(Repetitions series, String node, String reason) {
 
     /** Returns the time until which the restarts are shown as a problem. */
     public Instant shownUntil() {
-        return series.last().plus(isCrashLoop() ? Repetitions.GAP : SHOWN);
+        return series.last().plus(isCrashLoop() ? FailureSeries.GAP : SHOWN);
     }
 }

@@ -81,10 +81,10 @@ final class AbsentNodes {
      * cluster.
      */
     synchronized void located(NodeId node, PhysicalAddress address) {
-        PhysicalAddress former = latestAddresses.put(node, address);
-        if (former != null && !former.equals(address) && !latestAddresses.containsValue(former)) {
-            members.remove(former);
-            requesters.remove(former);
+        PhysicalAddress previous = latestAddresses.put(node, address);
+        if (previous != null && !previous.equals(address) && !latestAddresses.containsValue(previous)) {
+            members.remove(previous);
+            requesters.remove(previous);
         }
     }
 
@@ -121,7 +121,7 @@ final class AbsentNodes {
         return List.copyOf(requesters);
     }
 
-    synchronized List<PhysicalAddress> formerMembers() {
+    synchronized List<PhysicalAddress> previousMembers() {
         return members.keySet().stream().filter(this::wasSeen).toList();
     }
 

@@ -144,11 +144,11 @@ public final class PeerDiscovery extends Discovery {
 
     /** Replaces the configured addresses. Thread-safe. */
     public void peers(Collection<PeerAddress> addresses) {
-        List<PeerAddress> former = peers;
+        List<PeerAddress> previous = peers;
         peers = List.copyOf(addresses);
-        if (!former.equals(peers)) {
+        if (!previous.equals(peers)) {
             Set<PeerAddress> kept = Set.copyOf(addresses);
-            former.stream()
+            previous.stream()
                     .filter(peer -> !kept.contains(peer))
                     .forEach(peer -> peer.literal()
                             .ifPresent(address -> absentNodes.unconfigured(new IpAddress(address, peer.port()))));
@@ -221,7 +221,7 @@ public final class PeerDiscovery extends Discovery {
             search.excludeMembers(attempts++ % SEARCHES_PER_MEMBER_CONTACT == 0 ? 1 : 0);
         }
         shuffled(peers).forEach(search::ask);
-        shuffled(absentNodes.formerMembers()).forEach(search::ask);
+        shuffled(absentNodes.previousMembers()).forEach(search::ask);
         shuffled(absentNodes.requesters()).forEach(search::ask);
         search.allAsked();
     }

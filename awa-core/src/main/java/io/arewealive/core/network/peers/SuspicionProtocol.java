@@ -147,9 +147,9 @@ public final class SuspicionProtocol extends Protocol {
         List<Address> gone = new ArrayList<>();
         List<Address> back = new ArrayList<>();
         synchronized (this) {
-            Set<Address> former = previousStarts();
+            Set<Address> previous = previousStarts();
             for (Address member : members) {
-                boolean suspect = viewMode.isSuspended() || former.contains(member) || isLost(member);
+                boolean suspect = viewMode.isSuspended() || previous.contains(member) || isLost(member);
                 if (!suspect) {
                     if (suspected.remove(member)) {
                         back.add(member);
@@ -179,13 +179,13 @@ public final class SuspicionProtocol extends Protocol {
                 members.stream().map(NodeAddress::of).flatMap(Optional::stream).toList();
         known.forEach(member -> newest.merge(
                 member.node(), member, (one, other) -> one.incarnation() >= other.incarnation() ? one : other));
-        Set<Address> former = new HashSet<>();
+        Set<Address> previous = new HashSet<>();
         for (NodeAddress member : known) {
             Address latest = Objects.requireNonNull(newest.get(member.node())).address();
             if (!latest.equals(member.address()) && isGone.test(member.address(), latest)) {
-                former.add(member.address());
+                previous.add(member.address());
             }
         }
-        return former;
+        return previous;
     }
 }

@@ -66,9 +66,9 @@ public record ChannelOptions(
      *
      * @param host a host name or address that other nodes can resolve
      * @param port the forwarded port; 0 if it is the port that this node listens on
-     * @param former the address that the host name had at an earlier startup, used while the name cannot be resolved
+     * @param previous the address that the host name had at an earlier startup, used while the name cannot be resolved
      */
-    public record Advertised(String host, int port, Optional<String> former) {
+    public record Advertised(String host, int port, Optional<String> previous) {
         /** Checks the port. */
         public Advertised {
             Objects.requireNonNull(host, "host");

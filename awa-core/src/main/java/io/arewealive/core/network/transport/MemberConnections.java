@@ -18,7 +18,7 @@ import org.jgroups.Address;
 final class MemberConnections {
     private final Connections connections;
     private final Set<Address> current = new HashSet<>();
-    private final Set<Address> former = new HashSet<>();
+    private final Set<Address> previous = new HashSet<>();
     private volatile Set<NodeId> lost = Set.of();
 
     /** The connections of a transport. A peer is the physical address at which another process listens. */
@@ -52,10 +52,10 @@ final class MemberConnections {
      */
     void update() {
         synchronized (this) {
-            former.addAll(current);
+            previous.addAll(current);
             current.clear();
             current.addAll(connections.memberPeers());
-            former.removeAll(current);
+            previous.removeAll(current);
         }
         takeLost().forEach(connections::disconnect);
     }
@@ -84,9 +84,9 @@ final class MemberConnections {
     }
 
     private synchronized List<Address> takeLost() {
-        List<Address> gone = new ArrayList<>(former);
+        List<Address> gone = new ArrayList<>(previous);
         gone.removeIf(peer -> !areAllLost(peer) && connections.isConnectedTo(peer));
-        gone.forEach(former::remove);
+        gone.forEach(previous::remove);
         return gone;
     }
 

@@ -290,8 +290,7 @@ final class NodeConnection {
         var status = answers.statusFor(host(), clusterId);
         if (status.isPresent()) {
             // Restore the normal close, so that the response is still delivered after this side closes the socket.
-            socket.setSoLinger(
-                    false, 0);
+            socket.setSoLinger(false, 0);
             out.write(StatusRequest.encodeResponse(status.get()));
             out.flush();
         }

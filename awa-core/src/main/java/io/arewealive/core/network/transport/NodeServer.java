@@ -241,8 +241,7 @@ final class NodeServer {
         Optional<ClusterKeys> keys = dialOptions.keys();
         Socket socket = keys.isPresent() ? keys.get().client() : new Socket();
         // Limit the total time, because a hung peer accepts the connection and then sends nothing.
-        Future<?> end = rules.timeoutScheduler()
-                .apply(() -> Util.close(socket));
+        Future<?> end = rules.timeoutScheduler().apply(() -> Util.close(socket));
         try {
             return activate(NodeConnection.dial(socket, (IpAddress) destination, self, dialOptions));
         } catch (IOException e) {

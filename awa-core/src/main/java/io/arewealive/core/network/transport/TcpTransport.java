@@ -180,8 +180,8 @@ public final class TcpTransport extends TP
     }
 
     /** Returns whether nothing listens any longer at the previous address of a node that has been restarted. */
-    public boolean isGone(Address former, Address latest) {
-        PhysicalAddress place = logical_addr_cache.get(former);
+    public boolean isGone(Address previous, Address latest) {
+        PhysicalAddress place = logical_addr_cache.get(previous);
         return place == null || place.equals(logical_addr_cache.get(latest)) || !isConnectedTo(place);
     }
 

@@ -16,14 +16,14 @@ import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.VacantLeaderships;
 import io.arewealive.core.failover.lock.OrphanedLocks;
-import io.arewealive.core.packages.ColocatedPackages;
-import io.arewealive.core.packages.PackageProblems;
-import io.arewealive.core.packages.RecentOverlaps;
-import io.arewealive.core.packages.rules.PackageSection;
 import io.arewealive.core.fleet.handler.WorkerProgress;
 import io.arewealive.core.fleet.registry.ServiceProblems;
 import io.arewealive.core.fleet.registry.ServiceSection;
 import io.arewealive.core.fleet.registry.UnreadableRecords;
+import io.arewealive.core.packages.ColocatedPackages;
+import io.arewealive.core.packages.PackageProblems;
+import io.arewealive.core.packages.RecentOverlaps;
+import io.arewealive.core.packages.rules.PackageSection;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.problems.WriteFailures;
 import io.arewealive.core.records.RecordSnapshot;
@@ -260,12 +260,12 @@ public final class StatusAssembler {
         if (added.isEmpty() && sections.equals(status.sections())) {
             return status;
         }
-        AssembledStatus former = last;
-        if (former.plain() == status
-                && former.shown() != null
-                && former.added().equals(added)
-                && former.shown().sections().equals(sections)) {
-            return former.shown();
+        AssembledStatus previous = last;
+        if (previous.plain() == status
+                && previous.shown() != null
+                && previous.added().equals(added)
+                && previous.shown().sections().equals(sections)) {
+            return previous.shown();
         }
         ClusterStatus shown = with(status, added).with(sections);
         last = new AssembledStatus(status, added, shown);

@@ -115,12 +115,12 @@ public final class ForcedRecovery implements AutoCloseable {
     /** Makes this node the only voter of a new epoch. Returns the path where the former log remains. */
     public Path recover(Instant now) {
         try {
-            Path former = survivor.log();
+            Path previous = survivor.log();
             Epoch next = survivor.identity().epoch().next(UUID.randomUUID());
             var beginning = survey.recover(survivor.identity().node(), next, UUID.randomUUID(), now.toEpochMilli());
             survivor.continueIn(next, beginning.meta(), beginning.data());
             Ownership.transferToOwner(directory);
-            return former;
+            return previous;
         } catch (IOException e) {
             throw new StartException(
                     Reason.DATA_NOT_WRITABLE, "the data directory " + directory + " cannot be written: " + e, e);

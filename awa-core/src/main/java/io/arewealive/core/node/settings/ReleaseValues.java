@@ -68,8 +68,8 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /** Returns the former values, updated by those that all instances have. None is removed: a one-off command may run without any settings. */
-    ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues former) {
-        Map<String, String> agreed = new TreeMap<>(former.values);
+    ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues previous) {
+        Map<String, String> agreed = new TreeMap<>(previous.values);
         values.forEach((key, value) -> {
             if (instances.stream().allMatch(other -> value.equals(other.values.get(key)))) {
                 agreed.put(key, value);
@@ -83,10 +83,10 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /** Returns the keys to adopt. */
-    Set<String> changedSince(ReleaseValues former) {
+    Set<String> changedSince(ReleaseValues previous) {
         return values.keySet().stream()
-                .filter(key -> !UNKNOWN.equals(former.values.get(key))
-                        && !Objects.equals(values.get(key), former.values.get(key)))
+                .filter(key -> !UNKNOWN.equals(previous.values.get(key))
+                        && !Objects.equals(values.get(key), previous.values.get(key)))
                 .collect(Collectors.toSet());
     }
 }

@@ -147,11 +147,11 @@ public final class SettingsAdoption implements AutoCloseable {
     /** Returns false if this has to be repeated. */
     private boolean compare(List<NodeStatus> nodes) throws InterruptedException {
         Optional<KvEntry> entry = agreedEntry();
-        Optional<ReleaseValues> former = entry.flatMap(each -> ReleaseValues.AGREED.find("", each.value()))
+        Optional<ReleaseValues> previous = entry.flatMap(each -> ReleaseValues.AGREED.find("", each.value()))
                 .filter(each -> each.hasDatabase() == own.hasDatabase());
         ReleaseValues stated = entry.isPresent() ? own.changeable() : own;
-        boolean isOfDatabase = !own.hasDatabase() && entry.isPresent() && former.isEmpty();
-        if (isOfDatabase || former.filter(stated::isPartOf).isPresent()) {
+        boolean isOfDatabase = !own.hasDatabase() && entry.isPresent() && previous.isEmpty();
+        if (isOfDatabase || previous.filter(stated::isPartOf).isPresent()) {
             settledRevision = revision(entry);
             return true;
         }
@@ -160,10 +160,10 @@ public final class SettingsAdoption implements AutoCloseable {
             return false;
         }
         answers.removeIf(each -> own.hasDatabase() && !each.hasDatabase());
-        ReleaseValues before = former.orElseGet(
+        ReleaseValues before = previous.orElseGet(
                 () -> ReleaseValues.assumed(answers, snapshots.latest().settings()));
         ReleaseValues agreed = stated.agreedWith(answers, before);
-        if (former.equals(Optional.of(agreed))) {
+        if (previous.equals(Optional.of(agreed))) {
             return true;
         }
         Set<String> changed = new TreeSet<>(agreed.changedSince(before));

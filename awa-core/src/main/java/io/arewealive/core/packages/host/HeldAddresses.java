@@ -90,10 +90,10 @@ public final class HeldAddresses {
     /**
      * Assigns the addresses, unless another host uses one of them. Returns the problem.
      *
-     * @param isFormerSilent whether the previous node may have left them to its kernel, so that they disappear later
+     * @param isPreviousSilent whether the previous node may have left them to its kernel, so that they disappear later
      */
-    public Optional<String> assign(boolean isFormerSilent) throws InterruptedException {
-        long until = nanos.getAsLong() + (isFormerSilent ? EXPIRED.toNanos() : 0);
+    public Optional<String> assign(boolean isPreviousSilent) throws InterruptedException {
+        long until = nanos.getAsLong() + (isPreviousSilent ? EXPIRED.toNanos() : 0);
         renewedNanos = nanos.getAsLong();
         for (PlacedAddress each : all) {
             Optional<String> failure = assign(each);

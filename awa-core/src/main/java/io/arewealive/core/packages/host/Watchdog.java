@@ -59,7 +59,7 @@ public final class Watchdog implements AutoCloseable {
         try {
             if (runs.isEmpty()) {
                 awaitShell();
-                forgetFormerRuns();
+                forgetPreviousRuns();
                 device.prepare(exec);
             }
             return Optional.empty();
@@ -80,7 +80,7 @@ public final class Watchdog implements AutoCloseable {
     }
 
     /** Other nodes rely on the reset for a run that an earlier process has left behind, and opening the device would prevent it. */
-    private void forgetFormerRuns() throws IOException {
+    private void forgetPreviousRuns() throws IOException {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(Files.createDirectories(directory), "*" + DEADLINE)) {
             for (Path file : files) {

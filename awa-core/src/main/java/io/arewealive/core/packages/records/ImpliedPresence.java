@@ -53,8 +53,8 @@ record ImpliedPresence(
                 && leaseOf(report).isEmpty()
                 && leadership
                         .before()
-                        .filter(former ->
-                                former.name().equals(report.node()) && former.end() != LeadershipEnd.LEASE_EXPIRED)
+                        .filter(previous ->
+                                previous.name().equals(report.node()) && previous.end() != LeadershipEnd.LEASE_EXPIRED)
                         .isPresent();
     }
 

@@ -27,15 +27,15 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
     /**
      * Compares a report with the stored one.
      *
-     * @param former the stored report
+     * @param previous the stored report
      * @param runs whether operators want the package to run
      * @return empty if nothing has changed
      */
-    static Optional<PackageEvents> of(String name, PackageReport said, Optional<PackageReport> former, boolean runs) {
-        Optional<PackageReport> sameRun = former.filter(each -> each.token() == said.token());
+    static Optional<PackageEvents> of(String name, PackageReport said, Optional<PackageReport> previous, boolean runs) {
+        Optional<PackageReport> sameRun = previous.filter(each -> each.token() == said.token());
         Optional<String> before = sameRun.map(PackageReport::before)
                 .orElseGet(() -> said.before().filter(node -> !node.equals(said.node())));
-        boolean wasMissed = former.filter(PackageReport::isMissed).isPresent();
+        boolean wasMissed = previous.filter(PackageReport::isMissed).isPresent();
         PackageReport kept = said.after(
                 isResolved(said.state()) ? Optional.empty() : before,
                 wasMissed && !isResolved(said.state()) && said.state() != PackageState.DEGRADED);
@@ -84,7 +84,7 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
         details.put("state", Words.of(state));
         details.put("node", node);
         details.put("wanted", runs ? "run" : "stop");
-        before.ifPresent(former -> details.put("before", former));
+        before.ifPresent(previous -> details.put("before", previous));
         return details;
     }
 

@@ -17,19 +17,20 @@ public record PackageWrites(PackageView view) {
 
     /** Stores a presence. A problem that appears or ends is an event of the same write, so that no alert is lost. */
     public Change presence(Presence next) {
-        Optional<Presence> former = view.presence(next.node());
+        Optional<Presence> previous = view.presence(next.node());
         List<KvWrite> writes = new ArrayList<>(List.of(requireDefinition(), put(next)));
         if (!next.mayRun()) { // otherwise the report would imply the presence again
-            former.flatMap(this::reportOf)
+            previous.flatMap(this::reportOf)
                     .filter(PackageReport::mayRun)
                     .ifPresent(report -> writes.add(put(report.over(view.now()))));
         }
-        return new Change(writes, event(former, next).stream().toList());
+        return new Change(writes, event(previous, next).stream().toList());
     }
 
-    private Optional<ClusterEventDraft> event(Optional<Presence> former, Presence next) {
-        boolean hadProblem = former.flatMap(Presence::problem).isPresent();
-        boolean isNewStray = next.isStray() && former.filter(Presence::isStray).isEmpty();
+    private Optional<ClusterEventDraft> event(Optional<Presence> previous, Presence next) {
+        boolean hadProblem = previous.flatMap(Presence::problem).isPresent();
+        boolean isNewStray =
+                next.isStray() && previous.filter(Presence::isStray).isEmpty();
         Optional<PackageReport> report =
                 reportOf(next).filter(any -> view.startedBeside(next.node()).isEmpty());
         if (next.problem().isPresent()) {

@@ -98,10 +98,10 @@ public final class CandidacyRules {
     /** A candidate releases the lease of its former process, so the package must be recorded as stopped or kept before. */
     private boolean mayEnter(PackageStep step) {
         if (step.isKeptHere()) {
-            return !step.local().hasFormerSupervisor();
+            return !step.local().hasPreviousSupervisor();
         }
         if (step.view().mayRunHere()
-                || step.local().hasFormerSupervisor()
+                || step.local().hasPreviousSupervisor()
                 || (step.view().definition().scripted()
                         && !step.hasReported(step.self().id()))) {
             return false;

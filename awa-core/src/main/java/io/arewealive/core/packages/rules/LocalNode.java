@@ -57,7 +57,7 @@ public interface LocalNode {
     boolean hasReceived(String digest);
 
     /** Returns whether the stop supervisor of an earlier start of this node is still at work. */
-    boolean hasFormerSupervisor();
+    boolean hasPreviousSupervisor();
 
     /** Returns whether the permission of the current stop supervisor has expired, so that no package can start until it is replaced. */
     boolean hasExpiredSupervisor();

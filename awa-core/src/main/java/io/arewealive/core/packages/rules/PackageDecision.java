@@ -56,11 +56,16 @@ public sealed interface PackageDecision {
     /**
      * Begins a run: passes it to the stop supervisor, assigns its addresses and starts the package.
      *
-     * @param isFormerSilent whether a lost node may still have the addresses
+     * @param isPreviousSilent whether a lost node may still have the addresses
      * @param adopts whether the package is not started, because the former process has left it running
      */
     record Start(
-            long number, Presence.Run run, int attempt, Optional<String> before, boolean isFormerSilent, boolean adopts)
+            long number,
+            Presence.Run run,
+            int attempt,
+            Optional<String> before,
+            boolean isPreviousSilent,
+            boolean adopts)
             implements Call {
         /** The last attempt whose number differs from the first one of the next token. */
         public static final int LAST_ATTEMPT = 999;

@@ -124,7 +124,7 @@ final class PresenceRules {
                 hadRun && !ProbeRules.isBaseStopped(step) ? checking(step, stored) : stopped(step, stored);
             case STOPPED, UNFIT ->
                 hadRun
-                                && step.local().hasFormerSupervisor()
+                                && step.local().hasPreviousSupervisor()
                                 && step.view().definition().scripted()
                         ? checking(step, stored)
                         : stopped(step, stored);

@@ -78,7 +78,7 @@ final class ProbeRules {
     }
 
     private boolean mayCall(PackageStep step) {
-        boolean isFormerRunOver = !step.local().hasFormerSupervisor()
+        boolean isPreviousRunOver = !step.local().hasPreviousSupervisor()
                 || step.view()
                         .own()
                         .filter(own -> own.state() == Presence.State.STOPPED)
@@ -90,7 +90,7 @@ final class ProbeRules {
                         .own()
                         .filter(own -> own.mayRun() && own.state() != Presence.State.UNANSWERED)
                         .isPresent();
-        return isFormerRunOver && !awaitsRecord && (pause.isZero() || step.hasElapsed(returnedNanos, pause));
+        return isPreviousRunOver && !awaitsRecord && (pause.isZero() || step.hasElapsed(returnedNanos, pause));
     }
 
     private void call(PackageStep step) {

@@ -202,7 +202,7 @@ final class RunRules {
         if (!isRecorded(step)) {
             return;
         }
-        boolean isFormerSilent = step.view()
+        boolean isPreviousSilent = step.view()
                 .others()
                 .anyMatch(each -> each.run().token() != 0 && each.state() != Presence.State.STOPPED);
         phase = Phase.STARTING;
@@ -214,7 +214,7 @@ final class RunRules {
         if (!isKept) {
             reports.add(step, run, PackageState.STARTING, step.view().lastFailure());
         }
-        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isFormerSilent, isKept));
+        call = step.call(number -> new PackageDecision.Start(number, run, attempt, before, isPreviousSilent, isKept));
         watch(step, lease);
     }
 

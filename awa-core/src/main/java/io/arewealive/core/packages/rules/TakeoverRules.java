@@ -145,9 +145,9 @@ final class TakeoverRules {
     }
 
     private boolean isGone(PackageStep step, LeaderRecord holder) {
-        boolean isFormerSelf = holder.node().equals(step.self().id())
+        boolean isPreviousSelf = holder.node().equals(step.self().id())
                 && holder.start() != step.self().incarnation();
-        return (isFormerSelf || step.view().isLost(holder.node())) && hasWaited(step, holder.node(), GRACE);
+        return (isPreviousSelf || step.view().isLost(holder.node())) && hasWaited(step, holder.node(), GRACE);
     }
 
     private Optional<Proposal> resolve(PackageStep step, Presence presence) {

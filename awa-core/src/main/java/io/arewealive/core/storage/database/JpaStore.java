@@ -261,7 +261,7 @@ final class JpaStore implements TableStore {
 
     /** Opens and verifies the database. Any exception means that it cannot be trusted; {@link BadRow} proves that it is damaged. */
     private StoreState.Sound openAndVerify() {
-        var watch = new Watchdog(stallTimeout, this::requireOpen);
+        var watch = new ProgressWatchdog(stallTimeout, this::requireOpen);
         var opened = new AtomicReference<@Nullable Database>();
         try {
             return watch.run(() -> {
@@ -288,7 +288,7 @@ final class JpaStore implements TableStore {
             return List.of();
         }
         try {
-            var watch = new Watchdog(stallTimeout, this::requireOpen);
+            var watch = new ProgressWatchdog(stallTimeout, this::requireOpen);
             Database known = database;
             return watch.run(() -> {
                 Database present = known == null ? backend.open().database() : known;

@@ -50,10 +50,10 @@ public final class LimitedConnection implements AutoCloseable {
         try {
             // HSQLDB rejects the call with SQL state 0A000, after which HikariCP discards the connection.
             if (!connection.getMetaData().getDatabaseProductName().startsWith("HSQL")) {
-                int former = connection.getNetworkTimeout();
-                if (former == 0 || former > limit) {
+                int previous = connection.getNetworkTimeout();
+                if (previous == 0 || previous > limit) {
                     connection.setNetworkTimeout(Runnable::run, limit);
-                    return OptionalInt.of(former);
+                    return OptionalInt.of(previous);
                 }
             }
         } catch (SQLException | RuntimeException | AbstractMethodError e) {

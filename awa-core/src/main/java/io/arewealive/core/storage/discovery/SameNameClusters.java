@@ -107,8 +107,8 @@ public final class SameNameClusters {
     }
 
     private Sample next(String schema, String revisions, long now) {
-        Sample former = bySchema.getOrDefault(schema, new Sample(revisions, OptionalLong.empty()));
-        return former.revisions().equals(revisions) ? former : new Sample(revisions, OptionalLong.of(now));
+        Sample previous = bySchema.getOrDefault(schema, new Sample(revisions, OptionalLong.empty()));
+        return previous.revisions().equals(revisions) ? previous : new Sample(revisions, OptionalLong.of(now));
     }
 
     private static List<String> query(LimitedConnection connection, String sql, String... parameters)

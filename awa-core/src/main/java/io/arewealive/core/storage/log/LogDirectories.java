@@ -1,24 +1,12 @@
 package io.arewealive.core.storage.log;
 
-import io.arewealive.StartException;
-import io.arewealive.StartException.Reason;
-import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.consensus.discovery.Lineage;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftEffect;
 import io.arewealive.core.consensus.raft.SnapshotMeta;
-import io.arewealive.node.NodeId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds and prepares the subdirectories of a data directory that contain logs. Each epoch has its own subdirectory. */
@@ -31,7 +19,8 @@ final class LogDirectories {
 
     /** Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their directories. */
     static Path of(Path directory, Epoch epoch) throws IOException {
-        return Files.createDirectories(directory.resolve(epoch.equals(Epoch.FIRST) ? FIRST : FIRST + "." + epoch.number()));
+        return Files.createDirectories(
+                directory.resolve(epoch.equals(Epoch.FIRST) ? FIRST : FIRST + "." + epoch.number()));
     }
 
     static boolean hasAnyLog(Path directory) throws IOException {

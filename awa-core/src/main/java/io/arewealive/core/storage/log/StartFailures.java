@@ -3,23 +3,8 @@ package io.arewealive.core.storage.log;
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
 import io.arewealive.core.base.files.Ownership;
-import io.arewealive.core.base.wire.Bytes;
-import io.arewealive.core.consensus.discovery.Lineage;
-import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.consensus.raft.RaftEffect;
-import io.arewealive.core.consensus.raft.SnapshotMeta;
-import io.arewealive.node.NodeId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** Handles failures to open a data directory. */
 final class StartFailures {

@@ -2,24 +2,11 @@ package io.arewealive.core.storage.log;
 
 import io.arewealive.StartException;
 import io.arewealive.StartException.Reason;
-import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.discovery.Lineage;
-import io.arewealive.core.consensus.raft.Epoch;
-import io.arewealive.core.consensus.raft.RaftEffect;
-import io.arewealive.core.consensus.raft.SnapshotMeta;
-import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The small files in a data directory that let a node remember state across restarts, apart from its identity and log.
@@ -108,7 +95,9 @@ public final class StateFiles {
     public Optional<Lineage> lineage() {
         synchronized (monitor) {
             try {
-                return disk.list().contains(LINEAGE) ? Optional.of(Lineage.parse(text(disk, LINEAGE))) : Optional.empty();
+                return disk.list().contains(LINEAGE)
+                        ? Optional.of(Lineage.parse(text(disk, LINEAGE)))
+                        : Optional.empty();
             } catch (IOException e) {
                 throw StartFailures.refusal(disk.name(), e);
             } catch (IllegalArgumentException e) {

@@ -243,7 +243,7 @@ public final class HostConnections implements Connections, AutoCloseable {
         Optional<HikariPool> pool = currentPool().filter(each -> !each.isSuspended());
         synchronized (this) {
             if (!isClosed && !pool.equals(derived.map(Derived::pool))) {
-                derived.ifPresent(former -> former.own().close());
+                derived.ifPresent(previous -> previous.own().close());
                 session = Optional.empty();
                 derived = pool.map(each -> new Derived(each, ownConnectionBeside(each)));
             }

@@ -307,12 +307,12 @@ final class OwnConnection implements AutoCloseable {
 
     /** Returns the former connection, unless it is in use and will be closed by its release. */
     private synchronized Optional<LimitedConnection> replace(Optional<LimitedConnection> next) {
-        Optional<LimitedConnection> former = current.filter(any -> !isTaken);
+        Optional<LimitedConnection> previous = current.filter(any -> !isTaken);
         current = next;
         isTaken = false;
         changedNanos = threads.nowNanos();
         notifyAll();
-        return former;
+        return previous;
     }
 
     private synchronized void awaitUntil(BooleanSupplier condition, long deadlineNanos) throws InterruptedException {
@@ -325,13 +325,13 @@ final class OwnConnection implements AutoCloseable {
     @Override
     public void close() {
         Optional<Thread> ending;
-        Optional<LimitedConnection> former;
+        Optional<LimitedConnection> previous;
         synchronized (this) {
             isClosed = true;
             ending = thread;
-            former = replace(Optional.empty());
+            previous = replace(Optional.empty());
         }
-        former.ifPresent(LimitedConnection::discard);
+        previous.ifPresent(LimitedConnection::discard);
         ending.ifPresent(each -> Threads.join(each, CLOSE_TIMEOUT));
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.alerts.Receiver;
+import io.arewealive.core.alerts.AlertReceiver;
 import io.arewealive.core.alerts.rules.Alert;
 import io.arewealive.core.alerts.rules.EndReason;
 import io.arewealive.core.alerts.rules.Notice;
@@ -68,8 +68,8 @@ class ChannelsIT {
                         : Optional.of(new Alert.End(2, Statuses.NOON.plusSeconds(171), EndReason.ENDED)));
     }
 
-    private static Message message(String id, boolean isOpen) {
-        return Message.of(alert(id, Severity.CRITICAL, "offline", isOpen), "shop");
+    private static AlertMessage message(String id, boolean isOpen) {
+        return AlertMessage.of(alert(id, Severity.CRITICAL, "offline", isOpen), "shop");
     }
 
     private MailChannel mailTo(String recipients, Map<String, String> further) {
@@ -118,7 +118,7 @@ class ChannelsIT {
     @Test
     void subjectIsOneShortLineOfPlainText() throws Exception {
         mailTo(OPS, Map.of())
-                .send(Message.of(
+                .send(AlertMessage.of(
                         alert("a", Severity.WARNING, "x\r\nBcc: =?UTF-8?Q?y?= " + "z".repeat(200), true), "shop"));
         assertEquals(
                 "AWA shop, warning: db-3: x Bcc: = ?UTF-8?Q?y?= " + "z".repeat(113) + "…",
@@ -131,8 +131,8 @@ class ChannelsIT {
                 .mapToObj(number -> alert("a", number == 11 ? Severity.CRITICAL : Severity.WARNING, "p" + number, true))
                 .toList();
         MailChannel mail = mailTo(OPS, Map.of());
-        mail.send(Message.of(new Notice.Summary("s", Statuses.NOON, List.of(), open, false), "shop"));
-        mail.send(Message.of(
+        mail.send(AlertMessage.of(new Notice.Summary("s", Statuses.NOON, List.of(), open, false), "shop"));
+        mail.send(AlertMessage.of(
                 new Notice.Summary(
                         "t",
                         Statuses.NOON,
@@ -286,7 +286,7 @@ class ChannelsIT {
             assertEquals(
                     2,
                     receiver.destinations().stream()
-                            .map(Receiver::id)
+                            .map(AlertReceiver::id)
                             .distinct()
                             .count());
             smtp.setReply(OPS, "250 ok");

@@ -23,9 +23,9 @@ class DiscordUrlIT {
     void onlyDiscordIsAskedToConfirmTheMessage(String format, String configured, String requested) throws IOException {
         try (var server = new HttpReceiver()) {
             String url = "http://" + server.address() + configured;
-            Channel channel = HttpReceiver.channel(Map.of("url", url, "format", format));
+            ReceiverChannel channel = HttpReceiver.channel(Map.of("url", url, "format", format));
 
-            assertEquals(SendResult.DELIVERED, channel.send(Message.test("shop", "ops", "n1", Statuses.NOON)));
+            assertEquals(SendResult.DELIVERED, channel.send(AlertMessage.test("shop", "ops", "n1", Statuses.NOON)));
             assertEquals(requested, server.requests.get(0).target());
         }
     }

@@ -50,7 +50,7 @@ final class HttpReceiver implements AutoCloseable {
         server.start();
     }
 
-    static Channel channel(Map<String, String> settings) {
+    static ReceiverChannel channel(Map<String, String> settings) {
         var receiver = new ReceiverSettings("ops", settings);
         return WebhookChannel.of(receiver, new HttpSender(receiver, InstantSource.system(), text -> text));
     }

@@ -35,7 +35,7 @@ class RejectedMailIT {
 
     private SendResult send(Notice notice) {
         var settings = new ReceiverSettings("ops", Map.of("url", smtp.url(), "from", OPS, "to", OPS, "timeout", "1m"));
-        return new MailChannel(settings, OPS, InstantSource.system()).send(Message.of(notice, "shop"));
+        return new MailChannel(settings, OPS, InstantSource.system()).send(AlertMessage.of(notice, "shop"));
     }
 
     private static Alert alert(String text) {

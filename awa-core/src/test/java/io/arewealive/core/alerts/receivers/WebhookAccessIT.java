@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Logins, certificates, proxies and error responses of webhooks. */
 class WebhookAccessIT {
 
-    private static final Message MESSAGE = Message.test("shop", "ops", "n1", Statuses.NOON);
+    private static final AlertMessage MESSAGE = AlertMessage.test("shop", "ops", "n1", Statuses.NOON);
 
     @AutoClose
     private final HttpReceiver server = new HttpReceiver();
@@ -132,7 +132,8 @@ class WebhookAccessIT {
         int port = Ports.free();
         var channel = new ReconnectDelay(HttpReceiver.channel(Map.of("url", "http://127.0.0.1:" + port)));
         var problem = new Problem(ProblemCode.NO_QUORUM, Severity.CRITICAL, "cluster", "no quorum", "");
-        Message alert = Message.of(new Alert("a", 1, new Report(problem, Statuses.NOON), Optional.empty()), "shop");
+        AlertMessage alert =
+                AlertMessage.of(new Alert("a", 1, new Report(problem, Statuses.NOON), Optional.empty()), "shop");
         assertFalse(channel.send(alert).isDelivered());
 
         try (var back = new HttpReceiver(HttpServer.create(), port)) {

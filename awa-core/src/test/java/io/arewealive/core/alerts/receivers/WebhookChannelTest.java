@@ -29,7 +29,7 @@ class WebhookChannelTest {
     }
 
     private static JsonObject json(Notice notice) {
-        return parse(WebhookBodies.awa(Message.of(notice, "shop")));
+        return parse(WebhookBodies.awa(AlertMessage.of(notice, "shop")));
     }
 
     private static JsonObject parse(String json) {

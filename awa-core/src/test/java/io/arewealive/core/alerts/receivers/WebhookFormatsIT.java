@@ -31,7 +31,7 @@ class WebhookFormatsIT {
 
     WebhookFormatsIT() throws IOException {}
 
-    private Channel channel(String format) {
+    private ReceiverChannel channel(String format) {
         return HttpReceiver.channel(
                 Map.of("url", "http://" + server.address(), "format", format, "routing-key", "k".repeat(32)));
     }
@@ -57,25 +57,25 @@ class WebhookFormatsIT {
                 isOpen ? Optional.empty() : Optional.of(new Alert.End(2, Statuses.NOON, EndReason.MUTED)));
     }
 
-    private static Message summary(List<Alert> transitions, List<Alert> open, boolean isComplete) {
-        return Message.of(new Notice.Summary("s", Statuses.NOON, transitions, open, isComplete), "shop");
+    private static AlertMessage summary(List<Alert> transitions, List<Alert> open, boolean isComplete) {
+        return AlertMessage.of(new Notice.Summary("s", Statuses.NOON, transitions, open, isComplete), "shop");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"slack", "mattermost", "teams", "google-chat", "discord", "pagerduty"})
     void serviceAcceptsEveryKindOfMessage(String format) {
         actAs(format);
-        Channel channel = channel(format);
+        ReceiverChannel channel = channel(format);
         String markup =
                 "`\n# <!channel> <users/all> <at>x</at> @everyone [x](y) *a* &lt; {{{DATE(2017-02-14T06:08:39Z)}} \"\\";
-        assertEquals(SendResult.DELIVERED, channel.send(Message.test("shop", "ops", "n1", Statuses.NOON)));
+        assertEquals(SendResult.DELIVERED, channel.send(AlertMessage.test("shop", "ops", "n1", Statuses.NOON)));
         for (String text : List.of("", markup, "😀".repeat(1_500), "満".repeat(3_000), "&".repeat(3_000))) {
             List<Alert> burst = IntStream.range(0, 12)
                     .mapToObj(number -> alert("b" + number, text, true))
                     .toList();
 
-            assertEquals(SendResult.DELIVERED, channel.send(Message.of(alert("a", text, true), "c".repeat(64))));
-            assertEquals(SendResult.DELIVERED, channel.send(Message.of(alert("a", text, false), "shop")));
+            assertEquals(SendResult.DELIVERED, channel.send(AlertMessage.of(alert("a", text, true), "c".repeat(64))));
+            assertEquals(SendResult.DELIVERED, channel.send(AlertMessage.of(alert("a", text, false), "shop")));
             assertEquals(SendResult.DELIVERED, channel.send(summary(burst, burst, true)));
         }
     }
@@ -86,7 +86,7 @@ class WebhookFormatsIT {
         actAs(service);
 
         assertFalse(channel("awa")
-                .send(Message.of(alert("a", "failed", true), "shop"))
+                .send(AlertMessage.of(alert("a", "failed", true), "shop"))
                 .isDelivered());
     }
 
@@ -101,9 +101,10 @@ class WebhookFormatsIT {
 
     @Test
     void pagerDutyGetsEachAlertOfABurstOnceDespiteItsRateLimit() {
-        Channel channel = channel("pagerduty");
+        ReceiverChannel channel = channel("pagerduty");
         Alert second = alert("b", "", true);
-        Message burst = summary(List.of(alert("a", "", true), alert("a", "", false), second), List.of(second), true);
+        AlertMessage burst =
+                summary(List.of(alert("a", "", true), alert("a", "", false), second), List.of(second), true);
         server.replies = request -> server.requests.size() == 3 ? new Reply(429, "", "") : Reply.OK;
 
         assertFalse(channel.send(burst).isDelivered());
@@ -114,9 +115,9 @@ class WebhookFormatsIT {
 
     @Test
     void pagerDutyResolvesWhatIsMissingAfterAGap() {
-        Channel channel = channel("pagerduty");
-        channel.send(Message.of(alert("a", "", true), "shop"));
-        channel.send(Message.of(alert("b", "", true), "shop"));
+        ReceiverChannel channel = channel("pagerduty");
+        channel.send(AlertMessage.of(alert("a", "", true), "shop"));
+        channel.send(AlertMessage.of(alert("b", "", true), "shop"));
 
         channel.send(summary(List.of(), List.of(alert("b", "", true), alert("c", "", true)), false));
 

@@ -33,7 +33,8 @@ class AlertTrackerTest {
     private List<String> run(long seconds, Problem... problems) {
         List<String> transitions = new ArrayList<>();
         for (long end = second + seconds; second < end; second++) {
-            var now = new Observation(List.of(problems), HOLD, second * 1_000_000_000, Instant.ofEpochSecond(second));
+            var now = new ObservedProblems(
+                    List.of(problems), HOLD, second * 1_000_000_000, Instant.ofEpochSecond(second));
             Changes changes = tracker.step(now, held, open, any -> isAnnounced);
             changes.cleared().forEach((key, why) -> transitions.add(Words.of(why) + " " + key.subject()));
             changes.raised()

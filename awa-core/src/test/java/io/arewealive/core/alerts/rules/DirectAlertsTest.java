@@ -36,7 +36,7 @@ class DirectAlertsTest {
     private void observeForFiveMinutes(boolean quorum) {
         var status = Statuses.cluster(List.of(), true, quorum);
         for (long end = second + 300; second < end; second++) {
-            var now = new Observation(
+            var now = new ObservedProblems(
                     quorum ? List.of() : List.of(NO_QUORUM),
                     Duration.ofSeconds(5),
                     Duration.ofSeconds(second).toNanos(),

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnAlertsTest {
 
-    private static Observation at(long second, Problem... problems) {
-        return new Observation(
+    private static ObservedProblems at(long second, Problem... problems) {
+        return new ObservedProblems(
                 List.of(problems), Duration.ofSeconds(5), second * 1_000_000_000, Instant.ofEpochSecond(second));
     }
 

@@ -30,7 +30,7 @@ class PersistentMapTest {
                     .toList();
             boolean shrinks = version % 60 >= 30;
             changed.forEach(key ->
-                    model.compute(key, (same, former) -> shrinks || random.nextInt(5) == 0 ? null : new Object()));
+                    model.compute(key, (same, previous) -> shrinks || random.nextInt(5) == 0 ? null : new Object()));
             PersistentMap<Object> map = maps.get(version).with(changed, key -> Optional.ofNullable(model.get(key)));
             int other = Math.max(0, version - random.nextInt(4));
             String key = Integer.toString(random.nextInt(20));

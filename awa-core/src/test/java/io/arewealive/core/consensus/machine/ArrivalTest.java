@@ -172,7 +172,8 @@ class ArrivalTest {
     void firstNodeBootstrapsWithoutContactAndOthersJoin() {
         var first = cluster.startFirst(named(1, "n1", 7801), Duration.ofMillis(1_200));
         cluster.start(2, false);
-        long edit = cluster.client.edit(1, cluster.client.newCommandId(1), new TableEdit.Add(named(9, "n9", 7809)), SOON);
+        long edit =
+                cluster.client.edit(1, cluster.client.newCommandId(1), new TableEdit.Add(named(9, "n9", 7809)), SOON);
         cluster.run(Duration.ofMillis(1_100));
         assertTrue(first.clusterId.isEmpty(), "bootstrapped too early");
 
@@ -273,7 +274,8 @@ class ArrivalTest {
         var invalidHost =
                 new Node(LocalCluster.id(9), "web", "%s%n", 7900, Lifetime.PERMANENT, Votes.AUTO, false, false, false);
 
-        var added = assertInstanceOf(Outcome.Refused.class, cluster.client.editAndWait(1, new TableEdit.Add(invalidHost)));
+        var added =
+                assertInstanceOf(Outcome.Refused.class, cluster.client.editAndWait(1, new TableEdit.Add(invalidHost)));
         var joining = cluster.join(named(5, "-exec", 7905), false);
         cluster.runUntil(
                 SOON,
@@ -329,14 +331,14 @@ class ArrivalTest {
                 LocalCluster.id(6),
                 cluster.host(1).snapshot().table().find("n3").orElseThrow().id());
 
-        var former = cluster.host(3);
-        cluster.boot(former);
+        var previous = cluster.host(3);
+        cluster.boot(previous);
         cluster.runUntil(
                 SOON,
                 "the former node is rejected",
-                () -> former.published.isPresent()
-                        && former.snapshot().refusal().isPresent());
-        assertTrue(former.snapshot().refusal().orElseThrow().contains("replaced"));
+                () -> previous.published.isPresent()
+                        && previous.snapshot().refusal().isPresent());
+        assertTrue(previous.snapshot().refusal().orElseThrow().contains("replaced"));
         cluster.run(SOON);
         assertEquals(3, cluster.host(1).snapshot().table().nodes().size());
     }

@@ -353,10 +353,10 @@ class DatabaseDiscoveryTest {
     void newClusterDeletesTheRowsOfGoneNodesWhenItForms() {
         startThree();
         IntStream.of(1, 2, 3).forEach(cluster::kill);
-        DiscoveryRow former = database.rows.get(ClusterEntry.KEY);
+        DiscoveryRow previous = database.rows.get(ClusterEntry.KEY);
 
         database.start(4);
-        cluster.runUntil(LONG, "the new epoch", () -> !former.equals(database.rows.get(ClusterEntry.KEY)));
+        cluster.runUntil(LONG, "the new epoch", () -> !previous.equals(database.rows.get(ClusterEntry.KEY)));
 
         assertEquals(
                 Set.of(ClusterEntry.KEY, Lineage.KEY, InstanceEntry.keyOf(LocalCluster.id(4))), database.rows.keySet());
@@ -429,12 +429,14 @@ class DatabaseDiscoveryTest {
     }
 
     private void write(int number, String key) {
-        cluster.client.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
+        cluster.client
+                .writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                 .orElseThrow();
     }
 
     private long grant(int number) {
-        return cluster.client.writeAndWait(number, new KvWrite.Grant(SOON))
+        return cluster.client
+                .writeAndWait(number, new KvWrite.Grant(SOON))
                 .orElseThrow()
                 .lease();
     }

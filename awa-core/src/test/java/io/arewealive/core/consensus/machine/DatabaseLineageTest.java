@@ -128,7 +128,8 @@ class DatabaseLineageTest {
         shared.copy().boot(2);
         cluster.afterStep = (host, effects) -> assertFalse(has(1, "experiment0"));
         for (int i = 0; i < 100; i++) {
-            cluster.client.write(2, cluster.client.newCommandId(2), new KvWrite.Set("experiment0", KvValue.of("value"), 0), SOON);
+            cluster.client.write(
+                    2, cluster.client.newCommandId(2), new KvWrite.Set("experiment0", KvValue.of("value"), 0), SOON);
             cluster.run(Duration.ofMillis(100));
         }
 
@@ -395,7 +396,8 @@ class DatabaseLineageTest {
 
     private void set(int number, String key) {
         assertTrue(
-                cluster.client.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
+                cluster.client
+                        .writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                         .isDone(),
                 cluster::describe);
     }

@@ -133,9 +133,12 @@ class DatabaseQuorumTest {
     @Test
     void newInstanceCountsLeasesFromItsFirstLookAtTheDatabase() {
         form(1);
-        long lease =
-                cluster.client.writeAndWait(1, new KvWrite.Grant(SOON)).orElseThrow().lease();
-        cluster.client.writeAndWait(1, new KvWrite.Set("held", KvValue.of("value"), lease))
+        long lease = cluster.client
+                .writeAndWait(1, new KvWrite.Grant(SOON))
+                .orElseThrow()
+                .lease();
+        cluster.client
+                .writeAndWait(1, new KvWrite.Set("held", KvValue.of("value"), lease))
                 .orElseThrow();
 
         lose(1);
@@ -154,9 +157,9 @@ class DatabaseQuorumTest {
         cluster.syncNanos = 30_000_000;
         database.start(4, 5, 6);
         cluster.hosts.values().forEach(host -> host.clockMillis = -host.self.port() % 3 * 100L);
-        long former = database.head().orElseThrow().term();
+        long previous = database.head().orElseThrow().term();
 
-        cluster.runUntil(SOON, "a vote", () -> database.head().orElseThrow().term() > former);
+        cluster.runUntil(SOON, "a vote", () -> database.head().orElseThrow().term() > previous);
         long first = database.head().orElseThrow().term();
         cluster.run(SOON);
 
@@ -323,7 +326,8 @@ class DatabaseQuorumTest {
         form(2);
 
         IntStream.range(0, 500)
-                .forEach(count -> cluster.client.writeAndWait(1, new KvWrite.Set("key", KvValue.of("x".repeat(2_000)), 0))
+                .forEach(count -> cluster.client
+                        .writeAndWait(1, new KvWrite.Set("key", KvValue.of("x".repeat(2_000)), 0))
                         .orElseThrow());
 
         assertTrue(database.blocks.size() < 60, "blocks: " + database.blocks.size());
@@ -526,7 +530,8 @@ class DatabaseQuorumTest {
     }
 
     private boolean write(int number, String key) {
-        return cluster.client.writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
+        return cluster.client
+                .writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                 .isDone();
     }
 

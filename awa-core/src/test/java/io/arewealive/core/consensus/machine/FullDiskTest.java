@@ -155,7 +155,8 @@ class FullDiskTest {
         cluster.start(1, true);
         cluster.settle(Duration.ofSeconds(2), 1);
         cluster.fillDisk(1);
-        long token = cluster.client.edit(1, new CommandId(new UUID(3, 5)), new TableEdit.Add(node(8)), Duration.ofSeconds(2));
+        long token = cluster.client.edit(
+                1, new CommandId(new UUID(3, 5)), new TableEdit.Add(node(8)), Duration.ofSeconds(2));
         assertInstanceOf(Outcome.Unknown.class, cluster.client.await(1, token));
         assertEquals(1, status(1).nodes().size());
         assertInstanceOf(Outcome.NoLeader.class, cluster.client.editAndWait(1, new TableEdit.Add(node(9))));

@@ -38,6 +38,7 @@ class JoiningWithoutViewTest {
         local.run(Duration.ofSeconds(15));
         assertEquals(List.of(), cluster.stateChanges(all, all));
         assertEquals(List.of(), local.host(newcomer).snapshot().status().problems());
-        assertTrue(local.network.connectionCount(newcomer) <= 8, local.network.connectionCount(newcomer) + " connections");
+        assertTrue(
+                local.network.connectionCount(newcomer) <= 8, local.network.connectionCount(newcomer) + " connections");
     }
 }

@@ -160,7 +160,8 @@ class KeepAliveTest {
         loseRaftLeader(true);
         run(holder, Duration.ofNanos(granted - cluster.nanos()).plusMillis(5_200));
 
-        assertTrue(cluster.client.writeAndWait(2, new KvWrite.Renew(grant.lease())).isRefused(Refusal.LEASE_GONE));
+        assertTrue(
+                cluster.client.writeAndWait(2, new KvWrite.Renew(grant.lease())).isRefused(Refusal.LEASE_GONE));
     }
 
     @ParameterizedTest
@@ -169,7 +170,9 @@ class KeepAliveTest {
     void revokedLeaseIsNotKeptAlive(int node) {
         LeadershipHolder holder = start(4, node);
 
-        assertTrue(cluster.client.writeAndWait(3, new KvWrite.Revoke(holder.lease())).isDone());
+        assertTrue(cluster.client
+                .writeAndWait(3, new KvWrite.Revoke(holder.lease()))
+                .isDone());
         long revoked = cluster.nanos();
         run(holder, Duration.ofSeconds(1));
 

@@ -50,7 +50,8 @@ class KeyValueTest {
     @Tag("R1")
     void everyNodeReadsWritesOfEveryOtherNode() {
         for (int writer = 1; writer <= 3; writer++) {
-            var done = assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(writer, set("k", "by " + writer)));
+            var done =
+                    assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(writer, set("k", "by " + writer)));
             for (int reader = 1; reader <= 3; reader++) {
                 var found = found(cluster.client.read(reader, "k", SHORT));
                 assertEquals("by " + writer, found.value().orElseThrow().value().text());
@@ -132,14 +133,20 @@ class KeyValueTest {
     @Tag("R12")
     void appliesRetriedCommandOnce() {
         var id = new CommandId(new UUID(7, 7));
-        var first = assertInstanceOf(Outcome.Done.class, cluster.client.await(1, cluster.client.write(1, id, set("k", "v"), SHORT)));
+        var first = assertInstanceOf(
+                Outcome.Done.class, cluster.client.await(1, cluster.client.write(1, id, set("k", "v"), SHORT)));
         cluster.client.writeAndWait(2, set("k", "later"));
-        var again = assertInstanceOf(Outcome.Done.class, cluster.client.await(3, cluster.client.write(3, id, set("k", "v"), SHORT)));
+        var again = assertInstanceOf(
+                Outcome.Done.class, cluster.client.await(3, cluster.client.write(3, id, set("k", "v"), SHORT)));
         assertEquals(first.number(), again.number());
         assertTrue(again.already() && !first.already());
         assertEquals(
                 "later",
-                found(cluster.client.read(1, "k", SHORT)).value().orElseThrow().value().text());
+                found(cluster.client.read(1, "k", SHORT))
+                        .value()
+                        .orElseThrow()
+                        .value()
+                        .text());
     }
 
     @Test
@@ -207,10 +214,10 @@ class KeyValueTest {
         long lease = grant(1, Duration.ofSeconds(4));
         cluster.client.writeAndWait(1, new KvWrite.Set("lock", KvValue.of("me"), lease));
         cluster.run(Duration.ofMillis(2_500));
-        int former = cluster.leader();
-        cluster.kill(former);
-        int other = 1 + former % 3;
-        cluster.runUntil(Duration.ofSeconds(1), "another leader", () -> cluster.leader() != former);
+        int previous = cluster.leader();
+        cluster.kill(previous);
+        int other = 1 + previous % 3;
+        cluster.runUntil(Duration.ofSeconds(1), "another leader", () -> cluster.leader() != previous);
         assertTrue(found(cluster.client.read(other, "lock", SHORT)).value().isPresent());
         cluster.run(Duration.ofSeconds(2));
         assertFalse(found(cluster.client.read(other, "lock", SHORT)).value().isPresent());
@@ -220,10 +227,10 @@ class KeyValueTest {
     void leaseRestartsAfterLossOfQuorum() {
         long lease = grant(1, Duration.ofSeconds(4));
         cluster.client.writeAndWait(1, new KvWrite.Set("lock", KvValue.of("me"), lease));
-        int former = cluster.leader();
-        int other = 1 + former % 3;
+        int previous = cluster.leader();
+        int other = 1 + previous % 3;
         int third = 1 + other % 3;
-        cluster.kill(former);
+        cluster.kill(previous);
         cluster.kill(third);
         cluster.run(Duration.ofSeconds(6));
         cluster.boot(cluster.host(third));
@@ -231,9 +238,10 @@ class KeyValueTest {
                 Duration.ofSeconds(10),
                 "the third node is up",
                 () -> cluster.host(third).published.isPresent());
-        assertNotEquals(former, cluster.leader());
+        assertNotEquals(previous, cluster.leader());
         cluster.run(Duration.ofSeconds(3));
-        assertTrue(found(cluster.client.read(other, "lock", SHORT)).value().isPresent(), "its holder may have renewed it");
+        assertTrue(
+                found(cluster.client.read(other, "lock", SHORT)).value().isPresent(), "its holder may have renewed it");
         cluster.run(Duration.ofSeconds(3));
         assertFalse(found(cluster.client.read(other, "lock", SHORT)).value().isPresent());
     }

@@ -146,7 +146,8 @@ class LargeClusterTest {
                         .filter(event -> !event.contains("is online"))
                         .toList());
         assertTrue(
-                cluster.local.network.connectionCount(newcomer) <= 7, cluster.local.network.connectionCount(newcomer) + " connections");
+                cluster.local.network.connectionCount(newcomer) <= 7,
+                cluster.local.network.connectionCount(newcomer) + " connections");
     }
 
     @ParameterizedTest

@@ -46,8 +46,9 @@ class LockExpiryTest {
                 List.of(new KvWrite.Grant(TIME), new KvWrite.Set(KEY, KvValue.of("n2"), KvWrite.NEW_LEASE)));
         var locked = cluster.client.writeAndWait(1, write).orElseThrow();
 
-        var released =
-                cluster.client.writeAndWait(1, new KvWrite.Revoke(locked.lease())).orElseThrow();
+        var released = cluster.client
+                .writeAndWait(1, new KvWrite.Revoke(locked.lease()))
+                .orElseThrow();
 
         assertEquals(locked.number() + 1, released.number());
     }

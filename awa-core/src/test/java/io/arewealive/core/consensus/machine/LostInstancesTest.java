@@ -149,7 +149,8 @@ class LostInstancesTest {
     void dismissalCoversOnlyEarlierLosses() {
         play("+1 +2 +3 !3 20s");
 
-        cluster.client.writeAndWait(2, LossDismissal.upTo(cluster.host(2).snapshot().lastClusterEvent()))
+        cluster.client
+                .writeAndWait(2, LossDismissal.upTo(cluster.host(2).snapshot().lastClusterEvent()))
                 .orElseThrow();
         play("!2 20s");
 
@@ -224,7 +225,8 @@ class LostInstancesTest {
     }
 
     private void submit(Command command) {
-        cluster.client.await(
+        cluster.client
+                .await(
                         1,
                         cluster.client.request(
                                 1,

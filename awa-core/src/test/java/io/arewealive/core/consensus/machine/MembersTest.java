@@ -174,7 +174,8 @@ class MembersTest {
         cluster.snapshots = new NodeSetup.Snapshots(1_000_000, 100_000);
         startNodes(1);
         for (int i = 0; i < 3; i++) {
-            cluster.client.writeAndWait(1, new KvWrite.Set(KvKeys.requireKey("k" + i), KvValue.of(new byte[40_000]), 0));
+            cluster.client.writeAndWait(
+                    1, new KvWrite.Set(KvKeys.requireKey("k" + i), KvValue.of(new byte[40_000]), 0));
         }
         cluster.run(Duration.ofSeconds(1));
         long index = cluster.host(1).log.orElseThrow().snapshot().orElseThrow().index();

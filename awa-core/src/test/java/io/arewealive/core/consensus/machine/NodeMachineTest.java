@@ -324,8 +324,8 @@ class NodeMachineTest {
         isolate(leader);
         var command = new CommandId(new UUID(7, 8));
 
-        var unknown =
-                cluster.client.await(leader, cluster.client.edit(leader, command, new TableEdit.Add(node(8)), Duration.ofSeconds(2)));
+        var unknown = cluster.client.await(
+                leader, cluster.client.edit(leader, command, new TableEdit.Add(node(8)), Duration.ofSeconds(2)));
         cluster.network.heal();
         cluster.settle(Duration.ofSeconds(10), 1, 2, 3);
         boolean wasInTable = cluster.host(other).snapshot().table().find("n8").isPresent();
@@ -351,7 +351,8 @@ class NodeMachineTest {
         cluster.run(Duration.ofSeconds(2));
         for (int i = 0; i < 100; i++) {
             assertInstanceOf(
-                    Outcome.Done.class, cluster.client.editAndWait(leaderAmong(1, 2), new TableEdit.Add(node(100 + i))));
+                    Outcome.Done.class,
+                    cluster.client.editAndWait(leaderAmong(1, 2), new TableEdit.Add(node(100 + i))));
         }
         int before = cluster.host(3).events.size();
 
@@ -442,7 +443,8 @@ class NodeMachineTest {
     void updateChangesOneRowOnAllNodes() {
         startThree();
 
-        cluster.client.editAndWait(2, new TableEdit.Update(id(3), NodeEdit.none().withName("renamed")));
+        cluster.client.editAndWait(
+                2, new TableEdit.Update(id(3), NodeEdit.none().withName("renamed")));
 
         cluster.settle(Duration.ofSeconds(2), 1, 2, 3);
         for (int number = 1; number <= 3; number++) {

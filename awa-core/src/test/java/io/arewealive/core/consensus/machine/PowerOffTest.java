@@ -94,7 +94,8 @@ class PowerOffTest {
             }
             cluster.runUntil(TIMEOUT, "three voters", () -> voters(1).size() == 3);
             cluster.run(Duration.ofSeconds(1));
-            assertInstanceOf(Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(LocalCluster.node(50))));
+            assertInstanceOf(
+                    Outcome.Done.class, cluster.client.editAndWait(1, new TableEdit.Add(LocalCluster.node(50))));
             IntStream.rangeClosed(1, 3).forEach(cluster::kill);
 
             cluster.hosts.values().forEach(cluster::boot);
@@ -179,7 +180,8 @@ class PowerOffTest {
         for (int number : started) {
             for (int i = 0; i < written; i++) {
                 String key = "k" + i;
-                var found = assertInstanceOf(Reading.Found.class, cluster.client.read(number, key, TIMEOUT), () -> how + key);
+                var found = assertInstanceOf(
+                        Reading.Found.class, cluster.client.read(number, key, TIMEOUT), () -> how + key);
                 assertNotEquals(Optional.empty(), found.value(), () -> how + "lost " + key);
             }
         }

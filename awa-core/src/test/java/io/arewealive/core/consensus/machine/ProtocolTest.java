@@ -94,7 +94,8 @@ class ProtocolTest {
             for (int round = 0; round < 20; round++) {
                 cluster.run(Duration.ofMillis(5));
                 for (int writer = 1; writer <= number; writer++) {
-                    cluster.client.write(writer, cluster.client.newCommandId(writer), NEWER_WRITE, Duration.ofSeconds(5));
+                    cluster.client.write(
+                            writer, cluster.client.newCommandId(writer), NEWER_WRITE, Duration.ofSeconds(5));
                 }
             }
         }
@@ -122,7 +123,8 @@ class ProtocolTest {
         cluster.run(Duration.ofSeconds(30));
 
         for (int number = 1; number <= 3; number++) {
-            assertEquals("done", cluster.client.writeAndWait(number, NEWER_WRITE).explain());
+            assertEquals(
+                    "done", cluster.client.writeAndWait(number, NEWER_WRITE).explain());
         }
     }
 

@@ -149,19 +149,19 @@ class PullTreeTest {
     @Test
     void lostVoterIsReplacedAfterAnElectionAlthoughObserversLag() {
         long lease = grant(1);
-        int former = local.leader();
+        int previous = local.leader();
         int writer = cluster.voters().stream()
-                .filter(voter -> voter != former)
+                .filter(voter -> voter != previous)
                 .findFirst()
                 .orElseThrow();
-        local.kill(former);
+        local.kill(previous);
 
         for (int i = 0; i < 140; i++) {
             local.client.writeAndWait(writer, new KvWrite.Renew(lease));
             local.run(RENEWAL);
         }
 
-        assertFalse(cluster.voters().contains(former), cluster.voters()::toString);
+        assertFalse(cluster.voters().contains(previous), cluster.voters()::toString);
         assertEquals(3, cluster.voters().size());
     }
 

@@ -246,7 +246,8 @@ class RetryTest {
     }
 
     private static Outcome set(LocalCluster cluster, int node, CommandId id, String value) {
-        return cluster.client.await(node, cluster.client.write(node, id, new KvWrite.Set("k", KvValue.of(value), 0), TIMEOUT));
+        return cluster.client.await(
+                node, cluster.client.write(node, id, new KvWrite.Set("k", KvValue.of(value), 0), TIMEOUT));
     }
 
     private static String value(LocalCluster cluster, int node) {

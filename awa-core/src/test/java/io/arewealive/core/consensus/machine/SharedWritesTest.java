@@ -100,7 +100,11 @@ class SharedWritesTest {
     private long batchesOfTheLeader(int writes) {
         for (int i = 0; i < writes; i++) {
             int leader = cluster.leader();
-            cluster.client.write(leader, cluster.client.newCommandId(leader), new KvWrite.Set("key", KvValue.of("v" + i), 0), SECOND);
+            cluster.client.write(
+                    leader,
+                    cluster.client.newCommandId(leader),
+                    new KvWrite.Set("key", KvValue.of("v" + i), 0),
+                    SECOND);
             cluster.run(SECOND);
         }
         return envelopes().map(Envelope::timeMillis).distinct().count();

@@ -56,8 +56,8 @@ class StatusRowsTest {
     @ParameterizedTest
     @EnumSource(Change.class)
     void changeLeavesMostRowsAsTheyAre(Change change) {
-        List<NodeStatus> former = published().nodes();
-        local.runUntil(Duration.ofSeconds(7), "all rows are built", () -> countReused(former) == 0);
+        List<NodeStatus> previous = published().nodes();
+        local.runUntil(Duration.ofSeconds(7), "all rows are built", () -> countReused(previous) == 0);
         List<NodeStatus> before = published().nodes();
 
         change.action.accept(local);
@@ -115,9 +115,9 @@ class StatusRowsTest {
         return local.host(VIEWER).snapshot().status();
     }
 
-    private long countReused(List<NodeStatus> former) {
+    private long countReused(List<NodeStatus> previous) {
         Set<NodeStatus> same = Collections.newSetFromMap(new IdentityHashMap<>());
-        same.addAll(former);
+        same.addAll(previous);
         return published().nodes().stream().filter(same::contains).count();
     }
 }

@@ -202,7 +202,8 @@ class TwoNodeQuorumTest {
         awaitBoth();
         cluster.runUntil(SOON, "no problem", () -> (problems(1) + problems(2)).equals("[][]"));
         cluster.kill(2);
-        assertInstanceOf(Outcome.Done.class, cluster.client.writeAndWait(1, new KvWrite.Set("other", KvValue.of("alone"), 0)));
+        assertInstanceOf(
+                Outcome.Done.class, cluster.client.writeAndWait(1, new KvWrite.Set("other", KvValue.of("alone"), 0)));
         assertEquals("last", valueAt(1));
     }
 

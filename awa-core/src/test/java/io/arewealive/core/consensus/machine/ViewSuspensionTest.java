@@ -125,7 +125,8 @@ class ViewSuspensionTest {
         var cluster = new LargeCluster(SIZE, 7);
         List<Integer> observers = cluster.allExcept(cluster.voters());
         cluster.local.network.together(() -> cluster.all().forEach(cluster.local::kill));
-        cluster.local.network.together(() -> observers.forEach(number -> cluster.local.boot(cluster.local.host(number))));
+        cluster.local.network.together(
+                () -> observers.forEach(number -> cluster.local.boot(cluster.local.host(number))));
 
         cluster.await(SECOND.multipliedBy(10), observers, observers, ONLINE);
     }

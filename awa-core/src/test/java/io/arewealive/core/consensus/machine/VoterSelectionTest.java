@@ -180,8 +180,10 @@ class VoterSelectionTest {
         startPair();
         cluster.host(2).diskHangs = true;
 
-        Duration first = timed(() -> assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(9))))));
-        Duration second = timed(() -> assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(10))))));
+        Duration first =
+                timed(() -> assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(9))))));
+        Duration second =
+                timed(() -> assertEquals(1, copies(cluster.client.editAndWait(1, new TableEdit.Add(node(10))))));
 
         assertTrue(first.toMillis() >= 1_900 && first.toMillis() <= 2_100, first + "");
         assertTrue(second.toMillis() < 50, second + "");
@@ -337,8 +339,8 @@ class VoterSelectionTest {
                                     .id(),
                             NodeEdit.none().withPort(port))
                     : new TableEdit.Add(row(expectedPorts.size(), name, port));
-            long token =
-                    rolling.client.edit(node, new CommandId(new UUID(77, rolling.now().nanos())), edit, Duration.ofSeconds(5));
+            long token = rolling.client.edit(
+                    node, new CommandId(new UUID(77, rolling.now().nanos())), edit, Duration.ofSeconds(5));
             long begin = rolling.now().nanos();
             Outcome outcome = rolling.client.await(node, token);
             assertInstanceOf(Done.class, outcome, () -> rolling.describe());

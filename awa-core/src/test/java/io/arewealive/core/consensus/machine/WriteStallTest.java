@@ -184,7 +184,8 @@ class WriteStallTest {
     }
 
     private void write(int number) {
-        cluster.client.write(number, cluster.client.newCommandId(number), new KvWrite.Set("key", KvValue.of("value"), 0), SOON);
+        cluster.client.write(
+                number, cluster.client.newCommandId(number), new KvWrite.Set("key", KvValue.of("value"), 0), SOON);
     }
 
     private Optional<Problem> stall(int number) {

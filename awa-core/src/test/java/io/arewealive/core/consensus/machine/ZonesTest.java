@@ -99,7 +99,8 @@ class ZonesTest {
 
         lost.forEach(cluster::kill);
 
-        assertTrue(cluster.client.editAndWait(zone == 'a' ? 5 : 1, new TableEdit.Add(LocalCluster.node(9)))
+        assertTrue(cluster.client
+                .editAndWait(zone == 'a' ? 5 : 1, new TableEdit.Add(LocalCluster.node(9)))
                 .isDone());
         cluster.run(LIMIT);
         assertEquals(2, essential().size());
@@ -122,7 +123,9 @@ class ZonesTest {
     @Test
     void choiceOfOperatorPrevails() {
         start("aabbc", 5);
-        List.of(1, 2).forEach(number -> cluster.client.editAndWait(1, new TableEdit.SetVoter(LocalCluster.id(number), true)));
+        List.of(1, 2)
+                .forEach(
+                        number -> cluster.client.editAndWait(1, new TableEdit.SetVoter(LocalCluster.id(number), true)));
 
         assertSteady();
         assertEquals(List.of("zone a"), essential());

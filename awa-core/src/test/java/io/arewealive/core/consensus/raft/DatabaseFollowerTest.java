@@ -113,12 +113,12 @@ class DatabaseFollowerTest {
 
     @Test
     void replacesADifferentLogOnlyWhenTheNewOneIsComplete() {
-        LogHead former = head(4, 4, 3, 3);
-        lead(QuorumRule.WHEEL, former);
+        LogHead previous = head(4, 4, 3, 3);
+        lead(QuorumRule.WHEEL, previous);
         append(3);
 
         for (LogHead head : writeAll()) {
-            assertTrue(head.log().equals(former.log()) || head.log().lastIndex() == 7, head::toString);
+            assertTrue(head.log().equals(previous.log()) || head.log().lastIndex() == 7, head::toString);
         }
         assertLoads(3);
     }

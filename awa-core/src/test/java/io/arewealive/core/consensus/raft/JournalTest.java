@@ -31,7 +31,7 @@ class JournalTest {
         private final int seed;
         private final Random random;
         private final EntryLog log = new EntryLog(START, List.of());
-        private final Outbox out = new Outbox();
+        private final RaftOutbox out = new RaftOutbox();
         private final Journal journal = new Journal(log, out, 1);
         private final Queue<RaftEffect> pending = new ArrayDeque<>();
         private final TreeMap<Long, Long> storedTerms = new TreeMap<>();

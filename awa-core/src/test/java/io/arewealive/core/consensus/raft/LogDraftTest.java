@@ -71,9 +71,9 @@ class LogDraftTest {
         assertEquals(replica.log.slice(5, replica.log.lastIndex(), Integer.MAX_VALUE), inBlocks);
     }
 
-    private LogHead create(LogHead former, boolean mayCompress) {
+    private LogHead create(LogHead previous, boolean mayCompress) {
         replica.database.use(new RaftInput.DatabaseUse(true, true, false, mayCompress, 0));
-        var draft = new LogDraft(replica, former);
+        var draft = new LogDraft(replica, previous);
         draft.clear(4);
         draft.append();
         draft.use(new StoredLog.Snapshot(4, 1, new LogBlock.Key(1, 1), 1));

@@ -4,7 +4,7 @@ import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.AlertLog;
 import io.arewealive.core.alerts.rules.AlertTracker;
 import io.arewealive.core.alerts.rules.EventCorrelator;
-import io.arewealive.core.alerts.rules.Observation;
+import io.arewealive.core.alerts.rules.ObservedProblems;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.status.Problem;
@@ -29,7 +29,7 @@ final class JobAlerts {
             return;
         }
         List<Problem> problems = JobProblems.of(jobs, records, new LostJobs(List::of), Wording.COMMANDS);
-        var observation = new Observation(problems, Duration.ofSeconds(5), now.toEpochMilli() * 1_000_000, now);
+        var observation = new ObservedProblems(problems, Duration.ofSeconds(5), now.toEpochMilli() * 1_000_000, now);
         long last = log.last();
         log = log.with(tracker.step(observation, List.of(), log.openReports(), any -> true), now);
         log.after(last).stream()

@@ -11,7 +11,7 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
-import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.leadership.rules.Succession;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
@@ -435,8 +435,8 @@ class BalancingGroupTest {
             }
         }
 
-        void execute(Decision decision) {
-            if (decision instanceof Decision.Lead lead) {
+        void execute(LeadershipDecision decision) {
+            if (decision instanceof LeadershipDecision.Lead lead) {
                 Instance before = leaders.put(lead.name(), this);
                 assertTrue(before == null || before == this, "two leaders");
                 elections += before == null ? 1 : 0;
@@ -448,7 +448,7 @@ class BalancingGroupTest {
                                     () -> rules.taskFailed(
                                             lead.name(), "no license", failsAfter, Duration.ofSeconds(1), nanos)));
                 }
-            } else if (decision instanceof Decision.Stop stop) {
+            } else if (decision instanceof LeadershipDecision.Stop stop) {
                 healthyStops += fails.test(stop.name()) ? 0 : 1;
                 at(
                         Duration.ofSeconds(stopSeconds),
@@ -456,9 +456,9 @@ class BalancingGroupTest {
                             leaders.remove(stop.name());
                             rules.stopped(stop.name(), stop.token(), nanos);
                         }));
-            } else if (decision instanceof Decision.Write write) {
-                renewals += write instanceof Decision.Renew ? 1 : 0;
-                withdrawals += write instanceof Decision.Withdraw ? 1 : 0;
+            } else if (decision instanceof LeadershipDecision.Write write) {
+                renewals += write instanceof LeadershipDecision.Renew ? 1 : 0;
+                withdrawals += write instanceof LeadershipDecision.Withdraw ? 1 : 0;
                 after(4, () -> rules.written(write.number(), apply(LeadershipCommands.command(write)), nanos));
             }
         }

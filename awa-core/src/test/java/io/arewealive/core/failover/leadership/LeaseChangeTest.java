@@ -11,7 +11,7 @@ import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
-import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.records.RecordCache;
@@ -82,12 +82,12 @@ class LeaseChangeTest {
         }
     }
 
-    private void execute(Decision decision) {
-        if (decision instanceof Decision.Lead lead) {
+    private void execute(LeadershipDecision decision) {
+        if (decision instanceof LeadershipDecision.Lead lead) {
             believedUntilNanos = Math.max(believedUntilNanos, lead.untilNanos());
             return;
         }
-        Decision.Write write = assertInstanceOf(Decision.Write.class, decision);
+        LeadershipDecision.Write write = assertInstanceOf(LeadershipDecision.Write.class, decision);
         Command command = LeadershipCommands.command(write);
         int maxMillis = command instanceof Command.ChangeLease && random.nextBoolean() ? 20_000 : 100;
         after(maxMillis, () -> {

@@ -22,12 +22,15 @@ class TaskFailureProblemsTest {
         "false, true,  INFO,    nothing needs to be done",
         "true,  true,  INFO,    nothing needs to be done"
     })
-    void maintenanceMutesAFailureButKeepsItsRemedy(boolean isInMaintenance, boolean worksAgain, Severity severity, String remedy) {
+    void maintenanceMutesAFailureButKeepsItsRemedy(
+            boolean isInMaintenance, boolean worksAgain, Severity severity, String remedy) {
         NodeStatus online = Statuses.node("web-1", NodeState.ONLINE, "");
         NodeStatus node = isInMaintenance ? Statuses.inMaintenance(online, false) : online;
         var failures = new TaskFailureProblems(Statuses.cluster(List.of(node)));
 
-        failures.add("inbox", List.of(new Candidate(node.id(), node.name(), 0, true, "", "", "no mailbox", worksAgain, List.of())));
+        failures.add(
+                "inbox",
+                List.of(new Candidate(node.id(), node.name(), 0, true, "", "", "no mailbox", worksAgain, List.of())));
 
         Problem problem = failures.problems().get(0);
         assertEquals(severity, problem.severity());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.core.fleet.service.ServiceAction;
 import io.arewealive.core.fleet.service.ServiceDefinition;
@@ -42,9 +42,10 @@ class ActionStepsTest {
         while (!(step instanceof Step.End end)) {
             if (step instanceof Step.Observe observe) {
                 Presence presence = Presence.valueOf(results.size() > 1 ? results.remove() : results.element());
-                Evidence evidence = presence == Presence.SERVING ? Evidence.NONE : Evidence.RESTART;
+                JustifiedRepair justifiedRepair =
+                        presence == Presence.SERVING ? JustifiedRepair.NONE : JustifiedRepair.RESTART;
                 step = observe.next()
-                        .after(Observation.of(StateCode.DEGRADED, "it says so", presence, evidence), nanos);
+                        .after(Observation.of(StateCode.DEGRADED, "it says so", presence, justifiedRepair), nanos);
             } else if (step instanceof Step.Run run) {
                 log.add(run.command().word() + " at " + Duration.ofNanos(nanos).toMillis());
                 boolean fails = stopFails && run.command() == ActionType.STOP;

@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.probe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Probe;
 import java.lang.reflect.Proxy;
@@ -50,7 +50,7 @@ class JdbcDefaultQueryTest {
         assertEquals(List.of("SELECT 1 FROM DUAL"), executed);
 
         isBroken = true;
-        assertEquals(Evidence.ACTION, run(probe).evidence());
+        assertEquals(JustifiedRepair.ACTION, run(probe).justifiedRepair());
     }
 
     @Test
@@ -58,7 +58,7 @@ class JdbcDefaultQueryTest {
         Probe probe =
                 new JdbcProbe.Provider().create(new ServiceSettings("db", Map.of("url", URL, "query", "SELECT 1")));
 
-        assertEquals(Evidence.ACTION, run(probe).evidence());
+        assertEquals(JustifiedRepair.ACTION, run(probe).justifiedRepair());
         assertEquals(List.of("SELECT 1"), executed);
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.testkit.Ports;
@@ -42,7 +42,7 @@ class JdbcDriversIT {
         try (var server = new TdsServer(TdsServer.Failure.AT_LOGIN, 18_456)) {
             Observation found = observe(TdsServer.url("127.0.0.1", server.port()) + "60;xopenStates=true");
 
-            assertNotEquals(Evidence.RESTART, found.evidence());
+            assertNotEquals(JustifiedRepair.RESTART, found.justifiedRepair());
         }
     }
 
@@ -86,6 +86,6 @@ class JdbcDriversIT {
     }
 
     private static String describe(Observation found) {
-        return found.presence() + " " + found.evidence();
+        return found.presence() + " " + found.justifiedRepair();
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Probe;
 import io.arewealive.heartbeat.StateCode;
@@ -51,7 +51,7 @@ class JdbcProbeIT {
             Observation found = ProbeCalls.run(probe, Instant.EPOCH, TIMEOUT);
 
             assertEquals(StateCode.STATEMENT_FAILED, found.code());
-            assertEquals(Evidence.NONE, found.evidence());
+            assertEquals(JustifiedRepair.NONE, found.justifiedRepair());
             assertEquals(found, ProbeCalls.timedOut(probe, TIMEOUT));
         }
     }
@@ -60,13 +60,14 @@ class JdbcProbeIT {
     void otherErrorsAndAHangingServerStillJustifyARestart() throws Exception {
         Probe probe = probe("SELECT 1 / 0");
         assertEquals(
-                Evidence.RESTART,
-                ProbeCalls.run(probe, Instant.EPOCH, Duration.ofMinutes(1)).evidence());
+                JustifiedRepair.RESTART,
+                ProbeCalls.run(probe, Instant.EPOCH, Duration.ofMinutes(1)).justifiedRepair());
 
         DATABASE.server().signal("STOP");
         try {
             assertFalse(ProbeCalls.run(probe, Instant.EPOCH, TIMEOUT).isHealthy());
-            assertEquals(Evidence.RESTART, ProbeCalls.timedOut(probe, TIMEOUT).evidence());
+            assertEquals(
+                    JustifiedRepair.RESTART, ProbeCalls.timedOut(probe, TIMEOUT).justifiedRepair());
         } finally {
             DATABASE.server().signal("CONT");
         }

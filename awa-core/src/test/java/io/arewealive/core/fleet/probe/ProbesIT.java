@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramRunner;
 import io.arewealive.core.process.ToolPrograms;
@@ -131,7 +131,8 @@ class ProbesIT {
         "redis, nonsense, WRONG_ANSWER, RESTART",
         "tcp, whatever, RUNNING, NONE"
     })
-    void checksResponseOfServer(String probe, String answer, StateCode code, Evidence evidence) throws Exception {
+    void checksResponseOfServer(String probe, String answer, StateCode code, JustifiedRepair justifiedRepair)
+            throws Exception {
         try (var listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             var server = new Thread(() -> {
                 try (Socket connection = listener.accept()) {
@@ -145,7 +146,7 @@ class ProbesIT {
             server.start();
 
             Observation found = observation(Map.of("probe", probe, "port", Integer.toString(listener.getLocalPort())));
-            assertEquals(List.of(code, evidence), List.of(found.code(), found.evidence()));
+            assertEquals(List.of(code, justifiedRepair), List.of(found.code(), found.justifiedRepair()));
             server.join();
         }
     }
@@ -325,9 +326,10 @@ class ProbesIT {
             throw new SQLException(cause.getConstructor(String.class).newInstance("planted"));
         };
         Observation found = ProbeCalls.run(faulty, Instant.EPOCH, TIMEOUT);
-        assertEquals(expected, found.presence() + " " + found.evidence());
+        assertEquals(expected, found.presence() + " " + found.justifiedRepair());
         assertEquals(
-                Observation.of(StateCode.SILENT, "no answer within 30s", Observation.Presence.SILENT, Evidence.RESTART),
+                Observation.of(
+                        StateCode.SILENT, "no answer within 30s", Observation.Presence.SILENT, JustifiedRepair.RESTART),
                 ProbeCalls.timedOut(faulty, TIMEOUT));
     }
 
@@ -350,7 +352,7 @@ class ProbesIT {
             probe.setContext(new ProbeContext(programs.exec(), new ProbeContext.AccessibleFiles(List.of(), 0), null));
             Duration timeout = command.startsWith("sleep") ? Duration.ofMillis(50) : TIMEOUT;
             Observation found = probe.observe(Instant.EPOCH, timeout);
-            assertEquals(expected, found.presence() + " " + found.evidence());
+            assertEquals(expected, found.presence() + " " + found.justifiedRepair());
             assertEquals(ofMachine, probe.machineState(timeout).code());
         }
     }
@@ -390,7 +392,7 @@ class ProbesIT {
 
     private static String observe(Map<String, String> settings) {
         Observation found = observation(settings);
-        return found.presence() + " " + found.evidence();
+        return found.presence() + " " + found.justifiedRepair();
     }
 
     private static String refusal(Map<String, String> settings) {

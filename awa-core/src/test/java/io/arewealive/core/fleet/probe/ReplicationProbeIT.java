@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.fleet.service.Observation;
-import io.arewealive.core.fleet.service.Replication;
+import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.process.ToolPrograms;
 import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.heartbeat.Finding;
@@ -49,7 +49,7 @@ class ReplicationProbeIT {
         "'', wrong, UNKNOWN",
         "denied, secret, UNKNOWN"
     })
-    void redisIsHealthyEvenIfItRefusesToTellItsRole(String user, String password, Replication expected)
+    void redisIsHealthyEvenIfItRefusesToTellItsRole(String user, String password, ReplicationState expected)
             throws Exception {
         try (var redis = Redis.start(home, "user reader on >secret +info\nuser denied on >secret +ping")) {
             assertEquals(Observation.HEALTHY.with(expected), probe(redis, user, password));
@@ -60,26 +60,26 @@ class ReplicationProbeIT {
     void redisReplicatesOnlyAfterItsInitialSync() throws Exception {
         try (var primary = Redis.start(home, "repl-diskless-sync-delay 600");
                 var replica = Redis.start(home, "replicaof 127.0.0.1 " + primary.port())) {
-            assertEquals(Observation.HEALTHY.with(Replication.DISCONNECTED), probe(replica, "", Redis.PASSWORD));
+            assertEquals(Observation.HEALTHY.with(ReplicationState.DISCONNECTED), probe(replica, "", Redis.PASSWORD));
 
             primary.call("CONFIG SET repl-diskless-sync-delay 0");
 
             await().atMost(MINUTE)
                     .until(
                             () -> probe(replica, "", Redis.PASSWORD),
-                            Observation.HEALTHY.with(Replication.REPLICATING)::equals);
+                            Observation.HEALTHY.with(ReplicationState.REPLICATING)::equals);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"echo Replicating, REPLICATING", "echo primary; exit 1, UNKNOWN", "echo something, UNKNOWN"})
-    void commandSuppliesTheStateButCannotFailTheService(String command, Replication expected) {
+    void commandSuppliesTheStateButCannotFailTheService(String command, ReplicationState expected) {
         try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
             var probe = new ReplicationProbe(
                     (now, timeout) -> Finding.RUNNING, ReplicationProbe.command("db", command, programs.exec()));
 
             assertEquals(Observation.HEALTHY.with(expected), ProbeCalls.run(probe, Instant.EPOCH, MINUTE));
-            assertEquals(Observation.HEALTHY.with(Replication.UNKNOWN), ProbeCalls.timedOut(probe, MINUTE));
+            assertEquals(Observation.HEALTHY.with(ReplicationState.UNKNOWN), ProbeCalls.timedOut(probe, MINUTE));
         }
     }
 }

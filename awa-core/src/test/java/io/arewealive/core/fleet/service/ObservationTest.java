@@ -2,7 +2,7 @@ package io.arewealive.core.fleet.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.fleet.service.Observation.Evidence;
+import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
 import io.arewealive.core.fleet.service.Observation.Presence;
 import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
@@ -22,7 +22,7 @@ class ObservationTest {
         STOPPED,          no process,              ABSENT,    RESTART
         SILENT,           no answer,               SILENT,    RESTART
         """)
-    void convertsTheFindingOfAUser(StateCode code, String detail, Presence presence, Evidence evidence) {
-        assertEquals(Observation.of(code, detail, presence, evidence), Observation.of(Finding.of(code, detail)));
+    void convertsTheFindingOfAUser(StateCode code, String detail, Presence presence, JustifiedRepair justifiedRepair) {
+        assertEquals(Observation.of(code, detail, presence, justifiedRepair), Observation.of(Finding.of(code, detail)));
     }
 }

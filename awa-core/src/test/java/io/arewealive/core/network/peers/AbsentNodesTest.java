@@ -82,7 +82,7 @@ class AbsentNodesTest {
         List<PhysicalAddress> expected = isTaken ? List.of(address(1)) : List.of();
         assertEquals(
                 List.of(expected, expected, expected),
-                List.of(nodes.toCall(any -> false), nodes.formerMembers(), nodes.requesters()));
+                List.of(nodes.toCall(any -> false), nodes.previousMembers(), nodes.requesters()));
     }
 
     @Test

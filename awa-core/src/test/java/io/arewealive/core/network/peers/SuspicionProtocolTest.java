@@ -26,7 +26,7 @@ class SuspicionProtocolTest {
     private final Set<Address> gone = new HashSet<>();
     private final Neighbour above = new Neighbour();
     private final SuspicionProtocol suspicion =
-            new SuspicionProtocol(Duration.ofSeconds(1), (former, latest) -> gone.contains(former), new ViewMode());
+            new SuspicionProtocol(Duration.ofSeconds(1), (previous, latest) -> gone.contains(previous), new ViewMode());
     private long views;
 
     SuspicionProtocolTest() {

@@ -4,8 +4,8 @@ import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
-import io.arewealive.core.failover.leadership.rules.Decision;
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.packages.records.DesiredPackageState;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.packages.rules.PackagesSnapshot.DesiredPackage;
@@ -109,7 +109,7 @@ public final class PackageFixture {
     public long hold(KvState store, String name, String node) {
         var holder = new LeaderRecord(
                 nodes.get(node).id(), node, 1, "", NOON, Optional.empty(), List.of(), Optional.empty());
-        var claim = (Command.WriteAndPublish) LeadershipCommands.command(new Decision.Claim(
+        var claim = (Command.WriteAndPublish) LeadershipCommands.command(new LeadershipDecision.Claim(
                 1,
                 Duration.ZERO,
                 PackageStatus.LEADERSHIP_PREFIX + name,

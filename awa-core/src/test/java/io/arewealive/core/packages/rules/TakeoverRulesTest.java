@@ -8,7 +8,7 @@ import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.failover.leadership.LeadershipCommands;
 import io.arewealive.core.failover.leadership.rules.Candidate;
-import io.arewealive.core.failover.leadership.rules.Decision;
+import io.arewealive.core.failover.leadership.rules.LeadershipDecision;
 import io.arewealive.core.packages.records.HostFacts;
 import io.arewealive.core.packages.records.HostGuard;
 import io.arewealive.core.packages.records.PackageDefinition;
@@ -118,7 +118,7 @@ class TakeoverRulesTest {
         }
         cluster.nodes.forEach((name, node) -> {
             var candidate = new Candidate(node.id(), name, 0, true, "", "", "");
-            apply(((Command.Write) LeadershipCommands.command(new Decision.Enter(
+            apply(((Command.Write) LeadershipCommands.command(new LeadershipDecision.Enter(
                             1,
                             Duration.ZERO,
                             new TreeMap<>(Map.of(PackageStatus.LEADERSHIP_PREFIX + "db", candidate)))))
@@ -287,7 +287,7 @@ class TakeoverRulesTest {
         }
 
         @Override
-        public boolean hasFormerSupervisor() {
+        public boolean hasPreviousSupervisor() {
             return false;
         }
 

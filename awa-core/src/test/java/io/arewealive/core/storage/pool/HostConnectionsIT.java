@@ -135,11 +135,11 @@ class HostConnectionsIT {
     void leavesServerThatNoLongerAnswers() throws SQLException {
         exhaust(pool);
         var connections = connections(pool, LONG);
-        String former = query(connections, PID);
-        assertTrue(Processes.signal(Long.parseLong(former), "STOP"));
-        opened.push(() -> Processes.signal(Long.parseLong(former), "CONT"));
+        String previous = query(connections, PID);
+        assertTrue(Processes.signal(Long.parseLong(previous), "STOP"));
+        opened.push(() -> Processes.signal(Long.parseLong(previous), "CONT"));
 
-        await(() -> !query(connections, PID).equals(former));
+        await(() -> !query(connections, PID).equals(previous));
     }
 
     @Test
@@ -330,11 +330,11 @@ class HostConnectionsIT {
         });
         exhaust(pool);
         var connections = connections(pool, LONG);
-        String former = query(connections, PID);
+        String previous = query(connections, PID);
         int before = fetches.get();
 
         isDown.set(true);
-        administer("SELECT pg_terminate_backend(" + former + ")");
+        administer("SELECT pg_terminate_backend(" + previous + ")");
         await(() -> attempts.get() > 5 || query(connections, PID).isEmpty());
         assertEquals(before + 1, fetches.get());
 
@@ -381,12 +381,12 @@ class HostConnectionsIT {
         pool.setConnectionTimeout(LONG.toMillis());
         exhaust(pool);
         var connections = connections(pool, LONG);
-        String former = query(connections, PID);
+        String previous = query(connections, PID);
 
         hangs.set(true);
-        administer("SELECT pg_terminate_backend(" + former + ")");
+        administer("SELECT pg_terminate_backend(" + previous + ")");
 
-        await(() -> !query(connections, PID).equals(former));
+        await(() -> !query(connections, PID).equals(previous));
     }
 
     /** A pooler that pauses, or a server that shuts down, accepts no login and waits for the end of all sessions. */

@@ -61,11 +61,11 @@ public final class KnownPackages {
     /** Creates or updates a package. Warns if its addresses change, because the status shows the new ones at once. */
     static Outcome define(
             Shell shell, Server server, CommandId id, String name, Map<String, String> values, Duration timeout) {
-        var former = find(server, PackageRecords.DEFINITIONS, name).map(PackageDefinition::addresses);
+        var previous = find(server, PackageRecords.DEFINITIONS, name).map(PackageDefinition::addresses);
         Outcome outcome = new ServerPackages(server).define(id, name, values, timeout);
         if (outcome.isDone()
-                && former.isPresent()
-                && !former.get().equals(PackageVariables.definitionOf(values).addresses())) {
+                && previous.isPresent()
+                && !previous.get().equals(PackageVariables.definitionOf(values).addresses())) {
             shell.say("warning: the new addresses take effect only when the package restarts; use awa package stop"
                     + " and then awa package run");
         }
@@ -73,15 +73,15 @@ public final class KnownPackages {
     }
 
     /** Warns of the packages that are restricted to some nodes, and do not allow this one under its new name. Only earlier versions do that. */
-    public static void warnOfRename(Shell shell, Server server, String former, String name) {
+    public static void warnOfRename(Shell shell, Server server, String previous, String name) {
         if (server.status().nodes().stream()
                 .allMatch(row -> row.protocol().orElse(Protocol.VERSION) >= Protocol.PLANNED_OPERATIONS)) {
             return;
         }
         definitions(server).forEach((each, definition) -> {
-            if (definition.nodes().contains(former) && !definition.nodes().contains(name)) {
+            if (definition.nodes().contains(previous) && !definition.nodes().contains(name)) {
                 shell.say("warning: package " + each + " cannot run on " + name + " until you redefine the package"
-                        + " with that node name instead of " + former);
+                        + " with that node name instead of " + previous);
             }
         });
     }

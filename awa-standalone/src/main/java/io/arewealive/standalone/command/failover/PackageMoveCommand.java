@@ -1,41 +1,20 @@
 package io.arewealive.standalone.command.failover;
 
-import static io.arewealive.standalone.command.failover.KnownPackages.definition;
-import static io.arewealive.standalone.command.failover.KnownPackages.definitions;
-import static io.arewealive.standalone.command.failover.KnownPackages.existing;
-import static io.arewealive.standalone.command.failover.KnownPackages.packages;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.packages.records.DesiredPackageState;
-import io.arewealive.core.packages.records.PackageDefinition;
-import io.arewealive.core.packages.records.PackageVariables;
 import io.arewealive.failover.PackageChange;
-import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.PackageStatus.PackageState;
-import io.arewealive.failover.Packages;
 import io.arewealive.jmx.Server;
-import io.arewealive.node.Node;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
-import io.arewealive.standalone.cli.Group;
 import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.cli.Times;
-import io.arewealive.standalone.client.ServerCommand;
-import io.arewealive.standalone.client.WriteCommand;
-import io.arewealive.standalone.text.JsonText;
-import io.arewealive.standalone.text.PackageText;
-import io.arewealive.standalone.text.PlacementText;
-import io.arewealive.status.Section;
-import io.arewealive.text.SectionTable;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -81,7 +60,7 @@ final class PackageMoveCommand extends PackageChangeCommand {
 
     @Override
     protected Outcome edit(Server server, CommandId id, Duration timeout) {
-        DesiredPackageState former = KnownPackages.desiredState(server, name());
+        DesiredPackageState previous = KnownPackages.desiredState(server, name());
         Outcome outcome = super.edit(server, id, timeout);
         if (!outcome.isDone()) {
             return outcome;
@@ -98,7 +77,7 @@ final class PackageMoveCommand extends PackageChangeCommand {
             KnownPackages.awaitArrival(shell(), server, name(), target, true, Optional.ofNullable(wait));
             return outcome;
         }
-        Runnable cancel = () -> cancel(server, former, target, timeout);
+        Runnable cancel = () -> cancel(server, previous, target, timeout);
         var onSignal = Threads.helper("awa-stop", cancel);
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
@@ -115,14 +94,14 @@ final class PackageMoveCommand extends PackageChangeCommand {
     }
 
     /** Restores the binding and ban from before the move. It unbinds first, because a move may be refused now. */
-    private void cancel(Server server, DesiredPackageState former, String target, Duration timeout) {
+    private void cancel(Server server, DesiredPackageState previous, String target, Duration timeout) {
         if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {
             return; // keep the binding of a later move
         }
         List<PackageChange> changes = new ArrayList<>(List.of(PackageChange.unbind(name())));
-        former.move().ifPresent(bound -> changes.add(PackageChange.move(name(), bound)));
+        previous.move().ifPresent(bound -> changes.add(PackageChange.move(name(), bound)));
         Duration ban =
-                Duration.between(server.status().takenAt(), former.ban().getOrDefault(target, Instant.EPOCH));
+                Duration.between(server.status().takenAt(), previous.ban().getOrDefault(target, Instant.EPOCH));
         if (ban.toSeconds() > 0) {
             changes.add(PackageChange.ban(name(), target, ban));
         }

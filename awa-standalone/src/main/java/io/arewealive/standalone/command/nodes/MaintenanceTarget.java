@@ -1,7 +1,7 @@
 package io.arewealive.standalone.command.nodes;
 
-import io.arewealive.core.packages.PackageController;
 import io.arewealive.core.fleet.service.Level;
+import io.arewealive.core.packages.PackageController;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import java.util.ArrayList;

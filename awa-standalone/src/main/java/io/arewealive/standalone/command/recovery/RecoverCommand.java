@@ -56,11 +56,11 @@ public final class RecoverCommand implements Callable<Integer> {
                 return Exit.FAILED;
             }
             requireLostQuorum(survivor);
-            Path former = survivor.recover(Instant.now());
+            Path previous = survivor.recover(Instant.now());
             shell.print(List.of(
                     survivor.name() + " continues alone in epoch " + (survivor.epoch() + 1) + ", with version "
                             + survivor.version() + " of the node table",
-                    "its previous log is kept in " + former + "; that log is no longer used",
+                    "its previous log is kept in " + previous + "; that log is no longer used",
                     "next: start this server as before (" + Installation.startCommand(directory)
                             + "), then start the other servers one by one; they will copy all data from this server"));
             return Exit.DONE;

@@ -50,8 +50,8 @@ final class HttpPort {
             boolean isLocal = address.isLoopbackAddress();
             StatusHandler endpoints = StatusHandler.of(context.awa());
             List<String> hosts = hosts();
-            Protocol protocol = isLocal
-                    ? new Protocol(new HostCheck(endpoints, hosts), socket -> socket)
+            HttpProtocol protocol = isLocal
+                    ? new HttpProtocol(new HostCheck(endpoints, hosts), socket -> socket)
                     : secured(endpoints, hosts);
             String node = context.awa().status().viewer();
             var server = new WebServer(
@@ -68,7 +68,7 @@ final class HttpPort {
         }
     }
 
-    private Protocol secured(StatusHandler endpoints, List<String> hosts) {
+    private HttpProtocol secured(StatusHandler endpoints, List<String> hosts) {
         ServerTls tls = context.tls()
                 .orElseThrow(() -> new StartException(
                         Reason.INCOMPLETE,
@@ -77,7 +77,7 @@ final class HttpPort {
         boolean publicProbes = context.setting("awa.http.public-probes")
                 .map(Boolean::parseBoolean)
                 .orElse(false);
-        return new Protocol(
+        return new HttpProtocol(
                 new PasswordCheck(endpoints, passwords(), publicProbes), socket -> tls.secure(socket, hosts));
     }
 

@@ -22,7 +22,7 @@ final class WebServer implements AutoCloseable {
     private static final long WAIT_SECONDS = 1;
 
     private final ServerSocket listener;
-    private final Protocol protocol;
+    private final HttpProtocol protocol;
     private final OpenConnections connections;
     private final ThreadPoolExecutor workers;
     private final Thread acceptor;
@@ -34,7 +34,7 @@ final class WebServer implements AutoCloseable {
      */
     WebServer(
             ServerSocket listener,
-            Protocol protocol,
+            HttpProtocol protocol,
             ConnectionLimits limits,
             BiFunction<String, Runnable, Thread> threads) {
         this.listener = listener;

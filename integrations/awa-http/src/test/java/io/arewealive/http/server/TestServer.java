@@ -20,7 +20,7 @@ final class TestServer implements AutoCloseable {
         listener.setReuseAddress(true);
         listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), ConnectionLimits.BACKLOG);
         this.port = port;
-        this.server = new WebServer(listener, new Protocol(handler, socket -> socket), limits, (name, work) -> {
+        this.server = new WebServer(listener, new HttpProtocol(handler, socket -> socket), limits, (name, work) -> {
             var thread = new Thread(work, name);
             thread.setDaemon(true);
             threads.add(thread);

@@ -1,10 +1,10 @@
 package io.arewealive.benchmarks.cluster;
 
-import io.arewealive.event.Event;
-import io.arewealive.event.EventType;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.NetworkNamespaces;
 import io.arewealive.benchmarks.harness.Wait;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventType;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;

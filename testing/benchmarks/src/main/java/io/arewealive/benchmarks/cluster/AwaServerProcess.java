@@ -1,11 +1,11 @@
 package io.arewealive.benchmarks.cluster;
 
-import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.ChildProcesses;
 import io.arewealive.benchmarks.harness.LoopbackPorts;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.BenchmarkEnvironment;
+import io.arewealive.jmx.RemoteAwa;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

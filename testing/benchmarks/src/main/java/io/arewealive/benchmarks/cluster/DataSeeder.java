@@ -1,11 +1,11 @@
 package io.arewealive.benchmarks.cluster;
 
 import io.arewealive.Awa;
+import io.arewealive.benchmarks.harness.BenchmarkContext;
+import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.kv.KvValue;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
-import io.arewealive.benchmarks.harness.BenchmarkContext;
-import io.arewealive.benchmarks.harness.Wait;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

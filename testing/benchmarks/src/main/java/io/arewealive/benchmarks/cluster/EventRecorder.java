@@ -1,8 +1,8 @@
 package io.arewealive.benchmarks.cluster;
 
+import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.event.Event;
 import io.arewealive.jmx.open.Row;
-import io.arewealive.benchmarks.harness.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.arewealive.benchmarks.cluster;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
+import io.arewealive.benchmarks.harness.LoadResult;
+import io.arewealive.benchmarks.workload.CommandLoop;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.Reading;
-import io.arewealive.benchmarks.harness.LoadResult;
-import io.arewealive.benchmarks.workload.CommandLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package io.arewealive.benchmarks.cluster;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
-import io.arewealive.failover.Schedule;
 import io.arewealive.benchmarks.workload.CommandLoop;
 import io.arewealive.benchmarks.workload.JobRuns;
 import io.arewealive.benchmarks.workload.LockLoad;
 import io.arewealive.benchmarks.workload.Postgres;
+import io.arewealive.failover.Schedule;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

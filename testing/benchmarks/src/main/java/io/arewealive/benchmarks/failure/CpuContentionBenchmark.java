@@ -1,10 +1,10 @@
 package io.arewealive.benchmarks.failure;
 
-import io.arewealive.event.Event;
 import io.arewealive.benchmarks.cluster.AwaCluster;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.RecordedProcess;
 import io.arewealive.benchmarks.report.MeasurementNames;
+import io.arewealive.event.Event;
 import io.arewealive.status.NodeState;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.arewealive.benchmarks.failure;
 
-import io.arewealive.event.EventType;
-import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.benchmarks.cluster.EventRecorder;
+import io.arewealive.event.EventType;
+import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.arewealive.benchmarks.monitoring;
 
 import io.arewealive.Awa;
-import io.arewealive.check.CheckRun;
-import io.arewealive.check.CheckTerms;
 import io.arewealive.benchmarks.cluster.SerfCluster;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.LoopbackPorts;
 import io.arewealive.benchmarks.harness.RecordedProcess;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.MeasurementNames;
+import io.arewealive.check.CheckRun;
+import io.arewealive.check.CheckTerms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

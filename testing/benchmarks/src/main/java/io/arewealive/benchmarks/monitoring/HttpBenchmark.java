@@ -1,11 +1,11 @@
 package io.arewealive.benchmarks.monitoring;
 
-import io.arewealive.event.EventStream;
-import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.benchmarks.cluster.AwaCluster;
 import io.arewealive.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.LoopbackPorts;
+import io.arewealive.event.EventStream;
+import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.status.NodeState;
 import java.io.IOException;
 import java.io.InputStream;

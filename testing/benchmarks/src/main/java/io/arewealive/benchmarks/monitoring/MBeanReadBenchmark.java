@@ -1,13 +1,13 @@
 package io.arewealive.benchmarks.monitoring;
 
 import io.arewealive.Awa;
-import io.arewealive.node.Node;
-import io.arewealive.node.NodeEdit;
 import io.arewealive.benchmarks.cluster.AwaCluster;
 import io.arewealive.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.LoopbackPorts;
 import io.arewealive.benchmarks.harness.Wait;
+import io.arewealive.node.Node;
+import io.arewealive.node.NodeEdit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

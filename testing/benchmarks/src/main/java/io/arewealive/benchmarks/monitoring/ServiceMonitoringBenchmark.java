@@ -2,13 +2,13 @@ package io.arewealive.benchmarks.monitoring;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.arewealive.command.Outcome;
-import io.arewealive.log.Log;
 import io.arewealive.benchmarks.cluster.AwaCluster;
 import io.arewealive.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.MeasurementNames;
+import io.arewealive.command.Outcome;
+import io.arewealive.log.Log;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

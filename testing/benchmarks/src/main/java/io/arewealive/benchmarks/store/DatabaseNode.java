@@ -1,12 +1,12 @@
 package io.arewealive.benchmarks.store;
 
 import io.arewealive.Awa;
-import io.arewealive.kv.KvValue;
 import io.arewealive.benchmarks.cluster.KeyValueNode;
 import io.arewealive.benchmarks.harness.LoadResult;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.workload.CommandLoop;
 import io.arewealive.benchmarks.workload.Postgres;
+import io.arewealive.kv.KvValue;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,14 +1,14 @@
 package io.arewealive.benchmarks.store;
 
-import io.arewealive.event.EventType;
-import io.arewealive.jmx.RemoteAwa;
-import io.arewealive.node.NodeEdit;
-import io.arewealive.node.NodeId;
 import io.arewealive.benchmarks.cluster.AwaCluster;
 import io.arewealive.benchmarks.cluster.AwaServerProcess;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.MeasurementNames;
+import io.arewealive.event.EventType;
+import io.arewealive.jmx.RemoteAwa;
+import io.arewealive.node.NodeEdit;
+import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.arewealive.benchmarks.store;
 
+import io.arewealive.benchmarks.harness.LoadResult;
+import io.arewealive.benchmarks.workload.CommandLoop;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireReader;
 import io.arewealive.core.base.wire.WireWriter;
@@ -19,8 +21,6 @@ import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.core.storage.log.RealDisk;
 import io.arewealive.node.NodeId;
-import io.arewealive.benchmarks.harness.LoadResult;
-import io.arewealive.benchmarks.workload.CommandLoop;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -51,9 +51,8 @@ public final class CapacityCheck {
     public Optional<Problem> problem(NodeStatus node) {
         String configured = context.state().replicatedSettings().values().getOrDefault(ReplicatedSettings.KV_BYTES, "");
         // Only an explicit setting is checked, because the default size fits on any node.
-        long bytes = configured.isEmpty()
-                ? 0
-                : context.state().replicatedSettings().kvMaxBytes();
+        long bytes =
+                configured.isEmpty() ? 0 : context.state().replicatedSettings().kvMaxBytes();
         return context.peers()
                 .factsOf(node.id())
                 .filter(facts -> facts.maxStoreBytes() < bytes && !node.id().equals(context.self()))

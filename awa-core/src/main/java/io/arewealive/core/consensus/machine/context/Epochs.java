@@ -61,15 +61,15 @@ public final class Epochs {
     }
 
     private void reportLogSetAside(Epoch next) {
-        String former = Long.toString(context.epoch().number());
+        String previous = Long.toString(context.epoch().number());
         context.localEvents()
                 .add(
                         EventType.DEGRADED,
                         Severity.WARNING,
                         context.setup().self().name(),
-                        "epoch " + next.number() + " of the cluster began without this node: its log of epoch " + former
-                                + " is set aside, and all data is fetched again",
-                        Map.of("epoch", Long.toString(next.number()), "former", former));
+                        "epoch " + next.number() + " of the cluster began without this node: its log of epoch "
+                                + previous + " is set aside, and all data is fetched again",
+                        Map.of("epoch", Long.toString(next.number()), "former", previous));
     }
 
     /** Switches to an epoch that this node has started itself. The other parts of the machine must be reset as well. */

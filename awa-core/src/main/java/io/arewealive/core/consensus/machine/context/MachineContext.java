@@ -48,7 +48,7 @@ public final class MachineContext {
     private Epoch epoch = Epoch.FIRST;
     private ClusterState state;
     private RaftView raft;
-    private List<String> formerAddresses = List.of();
+    private List<String> previousAddresses = List.of();
 
     public MachineContext(NodeSetup setup, ClusterState state, RaftView raft, FailureDetector liveness, Now now) {
         this.setup = setup;
@@ -126,8 +126,8 @@ public final class MachineContext {
     }
 
     /** Returns the addresses of the nodes that were known before the current epoch. */
-    public List<String> formerAddresses() {
-        return formerAddresses;
+    public List<String> previousAddresses() {
+        return previousAddresses;
     }
 
     /** Returns the time of this step by the monotonic clock. */
@@ -158,7 +158,7 @@ public final class MachineContext {
     /** Switches to a new epoch and discards the replicated state of the previous one. */
     public void beginEpoch(Epoch next) {
         Invariants.require(!epoch.isAfter(next), "the epoch decreases");
-        formerAddresses =
+        previousAddresses =
                 state.table().view().nodes().stream().map(Node::address).toList();
         epoch = next;
         freshness.leasesLost(nanos());

@@ -26,8 +26,8 @@ public final class PeerFacts {
 
     /** Replaces the facts of a node. Returns true if anything other than the time and the log position has changed. */
     public boolean reported(Report report) {
-        Report former = reports.put(report.node(), report);
-        return former == null || report.facts().differsFrom(former.facts());
+        Report previous = reports.put(report.node(), report);
+        return previous == null || report.facts().differsFrom(previous.facts());
     }
 
     public void measured(NodeId node, RoundTrip roundTrip) {

@@ -334,9 +334,7 @@ public final class DatabaseDiscovery implements MachinePart {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
         // If the table shows this node's claim, form the cluster, even if the reply to the claim was lost.
-        if (claimed.isPresent()
-                && claimed.equals(view.cluster())
-                && !entries.isForeign()) {
+        if (claimed.isPresent() && claimed.equals(view.cluster()) && !entries.isForeign()) {
             isForming = true;
             replication.pause();
             context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));

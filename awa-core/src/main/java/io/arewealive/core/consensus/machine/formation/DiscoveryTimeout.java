@@ -9,23 +9,23 @@ import java.time.Duration;
 final class DiscoveryTimeout {
 
     private Duration wanted;
-    private Duration former;
+    private Duration previous;
     private long changedNanos;
 
     DiscoveryTimeout(Duration initial) {
         wanted = initial;
-        former = initial;
+        previous = initial;
     }
 
     void set(Duration timeout, long nowNanos) {
         if (!timeout.equals(wanted)) {
-            former = at(nowNanos);
+            previous = at(nowNanos);
             changedNanos = nowNanos;
             wanted = timeout;
         }
     }
 
     Duration at(long nowNanos) {
-        return former.compareTo(wanted) > 0 && nowNanos - changedNanos < former.toNanos() ? former : wanted;
+        return previous.compareTo(wanted) > 0 && nowNanos - changedNanos < previous.toNanos() ? previous : wanted;
     }
 }

@@ -1,32 +1,15 @@
 package io.arewealive.core.consensus.machine.membership;
 
-import io.arewealive.command.CommandId;
-import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
-import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.machine.ring.FailureConfirmation;
-import io.arewealive.core.consensus.nodetable.TableEdit;
-import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
-import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.FencingTokens;
-import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
-import io.arewealive.core.consensus.state.NodeProgress;
-import io.arewealive.core.consensus.state.OfflineReason;
-import io.arewealive.node.Lifetime;
-import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
-import io.arewealive.status.NodeState;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * Schedules the duties of the Raft leader besides replication: announcing its election, {@link NodeRecording}, {@link

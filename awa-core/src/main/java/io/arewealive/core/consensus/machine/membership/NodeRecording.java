@@ -4,18 +4,10 @@ import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.liveness.Peer;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
-import io.arewealive.core.consensus.machine.context.MachinePart;
-import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.machine.ring.FailureConfirmation;
 import io.arewealive.core.consensus.nodetable.TableEdit;
-import io.arewealive.core.consensus.raft.Membership;
-import io.arewealive.core.consensus.raft.RaftEffect;
-import io.arewealive.core.consensus.raft.RaftInput;
-import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.Command;
-import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
-import io.arewealive.core.consensus.state.NodeProgress;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
@@ -34,7 +26,8 @@ import java.util.Set;
  */
 final class NodeRecording {
 
-    private static final long FIRST_HEARTBEAT_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long FIRST_HEARTBEAT_TIMEOUT_NANOS =
+            Duration.ofSeconds(10).toNanos();
     private static final long EPHEMERAL_RETENTION_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final MachineContext context;
@@ -50,7 +43,12 @@ final class NodeRecording {
 
     private long leadingTerm = -1;
 
-    NodeRecording(MachineContext context, CommandSubmissions submissions, FailureConfirmation confirmation, VoterProgress progress, PendingByNode pendingCommands) {
+    NodeRecording(
+            MachineContext context,
+            CommandSubmissions submissions,
+            FailureConfirmation confirmation,
+            VoterProgress progress,
+            PendingByNode pendingCommands) {
         this.context = context;
         this.submissions = submissions;
         this.confirmation = confirmation;

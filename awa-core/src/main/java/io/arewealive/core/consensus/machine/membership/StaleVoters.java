@@ -49,13 +49,13 @@ public final class StaleVoters implements MachinePart {
 
     private final MachineContext context;
     private final StatusPolling statusPolling;
-    private final Map<NodeId, Evidence> evidence = BoundedMap.leastRecentlyUsed(NodeTableState.MAX_NODES);
+    private final Map<NodeId, VoterHistory> histories = BoundedMap.leastRecentlyUsed(NodeTableState.MAX_NODES);
 
     /**
      * The progress and incarnations that this node has received from another node, and when it last asked and notified
      * that node.
      */
-    private static final class Evidence {
+    private static final class VoterHistory {
         private NodeProgress received = NodeProgress.NONE;
         private Optional<KnownStart> newestStart = Optional.empty();
         private OptionalLong outdatedStart = OptionalLong.empty();
@@ -78,7 +78,7 @@ public final class StaleVoters implements MachinePart {
     private void restore(Entry entry) {
         try {
             if (Envelope.decode(entry.payload()).command() instanceof Command.RecordProgress it) {
-                Evidence known = of(it.node());
+                VoterHistory known = of(it.node());
                 known.received = known.received.merge(new NodeProgress(it.incarnation(), it.applied()));
             }
         } catch (WireException e) {
@@ -88,7 +88,7 @@ public final class StaleVoters implements MachinePart {
 
     @Override
     public void resetForEpoch() {
-        evidence.clear();
+        histories.clear();
     }
 
     /**
@@ -137,8 +137,7 @@ public final class StaleVoters implements MachinePart {
     public boolean answered(NodeId from, long incarnation, Message.PingReply answer) {
         // A negative number marks the reply to askForStarts. Earlier versions report only their current incarnation.
         Optional<IncarnationHistory> starts = answer.number() < 0
-                ? Optional.of(answer.starts()
-                        .orElse(IncarnationHistory.of(incarnation)))
+                ? Optional.of(answer.starts().orElse(IncarnationHistory.of(incarnation)))
                 : Optional.empty();
         return received(from, incarnation, starts, answer.facts());
     }
@@ -255,7 +254,7 @@ public final class StaleVoters implements MachinePart {
         return sinceNanos.isEmpty() || context.nanos() - sinceNanos.getAsLong() >= nanos;
     }
 
-    private Evidence of(NodeId node) {
-        return evidence.computeIfAbsent(node, first -> new Evidence());
+    private VoterHistory of(NodeId node) {
+        return histories.computeIfAbsent(node, first -> new VoterHistory());
     }
 }

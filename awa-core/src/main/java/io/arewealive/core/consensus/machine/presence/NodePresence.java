@@ -460,7 +460,7 @@ public final class NodePresence implements MachinePart {
             }
         }
         if (monitored.isEmpty()) {
-            addresses.addAll(context.formerAddresses());
+            addresses.addAll(context.previousAddresses());
         }
         context.liveness().monitor(monitored, context.clock().now());
         updateReceivers();

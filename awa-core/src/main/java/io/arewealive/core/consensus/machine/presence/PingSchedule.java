@@ -50,22 +50,22 @@ final class PingSchedule {
      */
     private boolean isNeededByNeighbours(NodeFacts own) {
         return !context.topology().hasSettledNeighbours()
-                || last.filter(former -> own.uptimeMillis() - former.uptimeMillis() < IDLE_INTERVAL_MILLIS)
+                || last.filter(previous -> own.uptimeMillis() - previous.uptimeMillis() < IDLE_INTERVAL_MILLIS)
                         .isEmpty();
     }
 
     private boolean isNeededForStatus(NodeFacts own) {
         return context.discovery().monitorsAllNodes()
-                || last.filter(former -> isUnchanged(own, former)).isEmpty()
+                || last.filter(previous -> isUnchanged(own, previous)).isEmpty()
                 || context.liveness().monitoredPeers().stream().anyMatch(peer -> isBehind(peer, own));
     }
 
-    private static boolean isUnchanged(NodeFacts own, NodeFacts former) {
-        long elapsed = own.uptimeMillis() - former.uptimeMillis();
+    private static boolean isUnchanged(NodeFacts own, NodeFacts previous) {
+        long elapsed = own.uptimeMillis() - previous.uptimeMillis();
         return elapsed < IDLE_INTERVAL_MILLIS
-                && Math.abs(own.wallMillis() - former.wallMillis() - elapsed) <= MAX_CLOCK_STEP_MILLIS
-                && own.applied() == former.applied()
-                && !own.differsFrom(former);
+                && Math.abs(own.wallMillis() - previous.wallMillis() - elapsed) <= MAX_CLOCK_STEP_MILLIS
+                && own.applied() == previous.applied()
+                && !own.differsFrom(previous);
     }
 
     private boolean isBehind(Peer peer, NodeFacts own) {

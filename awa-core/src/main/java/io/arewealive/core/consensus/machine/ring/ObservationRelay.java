@@ -161,12 +161,12 @@ public final class ObservationRelay {
     private List<RelayedObservation> allObservations() {
         List<RelayedObservation> all = new ArrayList<>();
         for (Node node : context.state().table().view().nodes()) {
-            latestOf(node.id()).or(() -> formerState(node.id())).ifPresent(all::add);
+            latestOf(node.id()).or(() -> previousState(node.id())).ifPresent(all::add);
         }
         return all;
     }
 
-    private Optional<RelayedObservation> formerState(NodeId node) {
+    private Optional<RelayedObservation> previousState(NodeId node) {
         return context.liveness()
                 .peer(node)
                 .filter(peer -> peer.state() != NodeState.UNKNOWN && peer.state() != NodeState.SUSPECT)

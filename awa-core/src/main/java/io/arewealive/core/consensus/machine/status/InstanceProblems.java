@@ -6,7 +6,7 @@ import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.core.consensus.state.TurnoverHistory;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import io.arewealive.core.remedy.Remedies;
 import io.arewealive.internal.LossDismissal;
 import io.arewealive.node.ChangeHash;
@@ -113,7 +113,7 @@ final class InstanceProblems {
                 "see its log, and start another instance; " + endOfWarning());
     }
 
-    private Problem crashing(Repetitions crashes, Turnover last) {
+    private Problem crashing(FailureSeries crashes, Turnover last) {
         return new Problem(
                 ProblemCode.INSTANCES_CRASHING,
                 Severity.WARNING,

@@ -3,7 +3,7 @@ package io.arewealive.core.consensus.machine.status;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.core.consensus.state.TurnoverHistory;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ final class LostInstances {
     private final List<Turnover> spare = new ArrayList<>();
     private final Deque<Turnover> stopped = new ArrayDeque<>();
     private final Deque<Turnover> lost = new ArrayDeque<>();
-    private Repetitions crashes = Repetitions.NONE;
+    private FailureSeries crashes = FailureSeries.NONE;
     private Optional<Turnover> lastCrash = Optional.empty();
 
     /**
@@ -73,7 +73,7 @@ final class LostInstances {
     }
 
     /** Returns the latest series of crashes. Simultaneous crashes count as one. */
-    Repetitions crashes() {
+    FailureSeries crashes() {
         return crashes;
     }
 

@@ -1,7 +1,7 @@
 package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.state.EventLog;
-import io.arewealive.core.problems.Repetitions;
+import io.arewealive.core.problems.FailureSeries;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.internal.SubjectKind;
@@ -24,7 +24,7 @@ final class PackageCrashes {
     private static final Set<String> RUNNING = Set.of("running", "degraded");
 
     /** For each package that is currently running, the series of its failures after a successful start. */
-    private final Map<String, Repetitions> crashes = new TreeMap<>();
+    private final Map<String, FailureSeries> crashes = new TreeMap<>();
 
     private long evaluatedEvent;
 
@@ -39,7 +39,7 @@ final class PackageCrashes {
                         ProblemCode.PACKAGE_FAILED,
                         Severity.WARNING,
                         SubjectKind.PACKAGE.of(name),
-                        "it has crashed " + series.count() + " times, each within " + Repetitions.GAP.toMinutes()
+                        "it has crashed " + series.count() + " times, each within " + FailureSeries.GAP.toMinutes()
                                 + " minutes of the previous one",
                         "see its events and its log; this warning is resolved when the package is stable"));
             }
@@ -51,13 +51,13 @@ final class PackageCrashes {
         Map<String, String> states = new HashMap<>();
         for (Event event : events) {
             if (event.type() == EventType.PACKAGE) {
-                String former = states.getOrDefault(event.subject(), "");
-                String state = event.details().getOrDefault("state", former);
+                String previous = states.getOrDefault(event.subject(), "");
+                String state = event.details().getOrDefault("state", previous);
                 states.put(event.subject(), state);
-                if (RUNNING.contains(former) && FAILED.contains(state)) {
+                if (RUNNING.contains(previous) && FAILED.contains(state)) {
                     crashes.put(
                             event.subject(),
-                            crashes.getOrDefault(event.subject(), Repetitions.NONE)
+                            crashes.getOrDefault(event.subject(), FailureSeries.NONE)
                                     .with(event.time()));
                 }
             }

@@ -106,13 +106,13 @@ final class StatusRows {
      */
     private Set<NodeId> arrange() {
         Set<NodeId> edited = new HashSet<>();
-        Map<NodeId, Row> former = new HashMap<>();
-        rows.forEach(row -> former.put(row.node().id(), row));
+        Map<NodeId, Row> previous = new HashMap<>();
+        rows.forEach(row -> previous.put(row.node().id(), row));
         rows.clear();
         positions.clear();
         tableVersion = context.state().table().version();
         for (Node node : context.state().table().view().nodes()) {
-            Row row = former.get(node.id());
+            Row row = previous.get(node.id());
             if (row == null || !row.node().equals(node)) {
                 row = build(node);
                 edited.add(node.id());

@@ -155,11 +155,11 @@ public final class PullTree {
      * Notifies the observers whose upstream node has been lost since the last update. They would otherwise learn of the
      * loss only from that node, or by a timeout.
      */
-    private void notifyOrphans(Tiers former) {
-        Set<NodeId> lost = Stream.concat(former.voters().stream(), former.observers().stream())
+    private void notifyOrphans(Tiers previous) {
+        Set<NodeId> lost = Stream.concat(previous.voters().stream(), previous.observers().stream())
                 .filter(node -> !context.isOnlineInLog(node))
                 .collect(Collectors.toSet());
-        former.servedBy(lost).forEach((orphan, upstreams) -> {
+        previous.servedBy(lost).forEach((orphan, upstreams) -> {
             if (!lost.contains(orphan)) {
                 upstreams.stream()
                         .filter(lost::contains)

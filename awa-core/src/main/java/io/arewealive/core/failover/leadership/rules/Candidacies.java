@@ -64,13 +64,15 @@ final class Candidacies {
     void flush(long nowNanos) {
         if (!entering.isEmpty()) {
             writes.add(
-                    new Decision.Enter(writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(entering)),
+                    new LeadershipDecision.Enter(
+                            writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(entering)),
                     nowNanos);
             entering.clear();
         }
         if (!withdrawing.isEmpty()) {
             writes.add(
-                    new Decision.Withdraw(writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(withdrawing)),
+                    new LeadershipDecision.Withdraw(
+                            writes.nextNumber(), LeadershipWrites.TIMEOUT, new TreeMap<>(withdrawing)),
                     nowNanos);
             withdrawing.clear();
         }

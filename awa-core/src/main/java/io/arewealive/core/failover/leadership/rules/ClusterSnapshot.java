@@ -38,7 +38,7 @@ public record ClusterSnapshot(
     public record LeadershipState(
             Optional<HeldLease> held,
             List<Candidate> candidates,
-            Optional<FormerHolder> before,
+            Optional<PreviousHolder> before,
             Optional<String> problem) {
         /** A leadership without any record. */
         public static final LeadershipState UNKNOWN =
@@ -78,15 +78,15 @@ public record ClusterSnapshot(
      * @param end how it lost the leadership
      * @param reason the same for operators, in a few words
      */
-    public record FormerHolder(NodeId node, String name, LeadershipEnd end, String reason) {
+    public record PreviousHolder(NodeId node, String name, LeadershipEnd end, String reason) {
         /** Describes a holder by the usual words for its end. */
-        public FormerHolder(LeaderRecord holder, LeadershipEnd end) {
+        public PreviousHolder(LeaderRecord holder, LeadershipEnd end) {
             this(holder.node(), holder.name(), end, end.text());
         }
 
         /** Returns the holder as a previous one whose process has ended. */
-        public static FormerHolder ended(HeldLease held) {
-            return new FormerHolder(held.holder(), LeadershipEnd.PROCESS_ENDED);
+        public static PreviousHolder ended(HeldLease held) {
+            return new PreviousHolder(held.holder(), LeadershipEnd.PROCESS_ENDED);
         }
     }
 
@@ -109,10 +109,10 @@ public record ClusterSnapshot(
         SortedMap<String, LeadershipState> free = new TreeMap<>(leadershipStates);
         vacant.forEach(what -> free.computeIfPresent(
                 what,
-                (unused, former) -> new LeadershipState(
+                (unused, previous) -> new LeadershipState(
                         Optional.empty(),
-                        former.candidates(),
-                        former.held().map(FormerHolder::ended),
+                        previous.candidates(),
+                        previous.held().map(PreviousHolder::ended),
                         Optional.empty())));
         return new ClusterSnapshot(self, name, complete, free, nodes, quorum);
     }

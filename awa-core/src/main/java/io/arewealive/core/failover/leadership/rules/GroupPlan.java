@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.leadership.rules;
 
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.PreviousHolder;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,7 +139,7 @@ final class GroupPlan {
             Optional<NodeId> leader = leader(name, state);
             Optional<NodeId> last = leader.or(
                             () -> state.held().map(each -> each.holder().node()))
-                    .or(() -> state.before().map(FormerHolder::node));
+                    .or(() -> state.before().map(PreviousHolder::node));
             List<NodeId> others = eligible(state.candidates(), last);
             leader.ifPresent(node -> counts.merge(node, 1, Integer::sum));
             for (NodeId node : failing(state.candidates())) {

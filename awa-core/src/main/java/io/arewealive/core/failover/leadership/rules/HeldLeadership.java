@@ -176,7 +176,7 @@ final class HeldLeadership {
     }
 
     /** If a claim with another outcome was written after all, the record shows it. */
-    void claimAnswered(Decision.Claim answered, Outcome outcome) {
+    void claimAnswered(LeadershipDecision.Claim answered, Outcome outcome) {
         if (stage != Stage.CLAIMING || claim.number() != answered.number()) {
             return;
         }
@@ -209,13 +209,13 @@ final class HeldLeadership {
     }
 
     /** Returns the permission to lead if it is new, or lasts longer than the previous one. */
-    Optional<Decision.Lead> takePermission(long nowNanos) {
+    Optional<LeadershipDecision.Lead> takePermission(long nowNanos) {
         OptionalLong until = OptionalLong.of(lease.untilNanos());
         if (!lease.isHeld(nowNanos) || until.equals(announcedUntilNanos)) {
             return Optional.empty();
         }
         announcedUntilNanos = until;
-        return Optional.of(new Decision.Lead(name, token, lease.untilNanos(), holder.orElseThrow()));
+        return Optional.of(new LeadershipDecision.Lead(name, token, lease.untilNanos(), holder.orElseThrow()));
     }
 
     void follow(LeaseTiming wanted) {

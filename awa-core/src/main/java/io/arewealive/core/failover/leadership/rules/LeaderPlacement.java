@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.leadership.rules;
 
 import io.arewealive.core.consensus.liveness.RendezvousHash;
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.PreviousHolder;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
@@ -22,7 +22,7 @@ final class LeaderPlacement {
 
     private final String name;
     private final ClusterSnapshot snapshot;
-    private final Optional<FormerHolder> before;
+    private final Optional<PreviousHolder> before;
     private final Map<NodeId, Long> ranks = new HashMap<>();
     private final Optional<GroupPlan.Successor> planned;
     private final List<Candidate> order;
@@ -101,7 +101,7 @@ final class LeaderPlacement {
     }
 
     /** A stop supervisor releases the lease in the same way after a crash and after a failed renewal. A node that reports its disk has not crashed. */
-    private String reasonOf(ClusterSnapshot.FormerHolder previous) {
+    private String reasonOf(ClusterSnapshot.PreviousHolder previous) {
         ClusterSnapshot.ObservedNode node = snapshot.nodes().get(previous.node());
         boolean isDiskProblem = previous.end() == LeadershipEnd.PROCESS_ENDED && node != null && node.hasDiskProblem();
         return isDiskProblem ? "it cannot write its log" : previous.reason();
@@ -110,7 +110,7 @@ final class LeaderPlacement {
     /** Returns the reasons for electing this node, for operators. */
     List<String> why(NodeId node) {
         List<String> why = new ArrayList<>();
-        before.ifPresent(former -> why.add(former.name() + " held it: " + reasonOf(former)));
+        before.ifPresent(earlier -> why.add(earlier.name() + " held it: " + reasonOf(earlier)));
         for (Candidate each : order) {
             if (each.node().equals(node)) {
                 why.add("priority " + each.priority() + ", " + order.size()
@@ -150,7 +150,7 @@ final class LeaderPlacement {
     }
 
     private boolean heldItLast(Candidate each) {
-        return before.filter(former -> former.node().equals(each.node())).isPresent();
+        return before.filter(earlier -> earlier.node().equals(each.node())).isPresent();
     }
 
     private boolean leadsLog(Candidate each) {

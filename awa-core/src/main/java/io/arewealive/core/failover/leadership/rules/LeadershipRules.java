@@ -65,7 +65,7 @@ public final class LeadershipRules {
     private final long incarnation;
     private final String exitProofDigest;
     private final Map<String, HeldLeadership> leaderships = new TreeMap<>();
-    private final List<Decision> decisions = new ArrayList<>();
+    private final List<LeadershipDecision> decisions = new ArrayList<>();
     private final LeadershipWrites writes = new LeadershipWrites(decisions::add);
     private final Candidacies candidacies = new Candidacies(writes);
     private final OrphanedLeases orphanedLeases = new OrphanedLeases();
@@ -224,22 +224,22 @@ public final class LeadershipRules {
     }
 
     private void written(LeadershipWrites.Pending done, Outcome outcome) {
-        if (done.write() instanceof Decision.Claim claim) {
+        if (done.write() instanceof LeadershipDecision.Claim claim) {
             find(claim.name(), unused -> true).ifPresent(leadership -> leadership.claimAnswered(claim, outcome));
-        } else if (done.write() instanceof Decision.Renew renew) {
+        } else if (done.write() instanceof LeadershipDecision.Renew renew) {
             renewed(renew, new RenewedLease.Ticket(done.nanos()), outcome);
-        } else if (done.write() instanceof Decision.ChangeLease change && outcome.isDone()) {
+        } else if (done.write() instanceof LeadershipDecision.ChangeLease change && outcome.isDone()) {
             find(change.name(), unused -> true)
                     .ifPresent(leadership -> leadership.granted.changeConfirmed(change.number(), change.timing()));
-        } else if (done.write() instanceof Decision.Enter enter) {
+        } else if (done.write() instanceof LeadershipDecision.Enter enter) {
             candidacies.written(enter.candidacies().keySet());
-        } else if (done.write() instanceof Decision.Withdraw withdraw) {
+        } else if (done.write() instanceof LeadershipDecision.Withdraw withdraw) {
             candidacies.written(withdraw.candidacies().keySet());
         }
     }
 
     /** A refusal of several renewals does not say which lease has ended, so each is renewed separately. */
-    private void renewed(Decision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
+    private void renewed(LeadershipDecision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
         Set<Long> leases = new HashSet<>(renew.leases());
         boolean isAmbiguous = leases.size() > 1 && outcome instanceof Outcome.Refused;
         for (HeldLeadership leadership : leaderships.values()) {
@@ -258,7 +258,7 @@ public final class LeadershipRules {
      *
      * @param wall the wall-clock time, which is only recorded for operators
      */
-    public List<Decision> decide(ClusterSnapshot snapshot, long nanos, Instant wall) {
+    public List<LeadershipDecision> decide(ClusterSnapshot snapshot, long nanos, Instant wall) {
         nowNanos = nanos;
         deadline = Math.min(failures.forgetDue(nanos), failing.forgetDue(nanos));
         quorum = snapshot.quorum();
@@ -293,7 +293,7 @@ public final class LeadershipRules {
         }
         candidacies.flush(nowNanos);
         leaderships.values().forEach(leadership -> wakeAt(leadership.deadlineNanos(nowNanos)));
-        List<Decision> now = List.copyOf(decisions);
+        List<LeadershipDecision> now = List.copyOf(decisions);
         decisions.clear();
         return now;
     }
@@ -337,7 +337,7 @@ public final class LeadershipRules {
             wakeAt(turn);
         } else {
             orphanedLeases.handled(held, nowNanos);
-            write(new Decision.Release(
+            write(new LeadershipDecision.Release(
                     writes.nextNumber(), LeadershipWrites.TIMEOUT, name, held.lease(), Optional.empty()));
         }
     }
@@ -393,7 +393,8 @@ public final class LeadershipRules {
         LeaderRecord holder = held.holder();
         if (!isOwn(holder, snapshot)) {
             if (snapshot.quorum() && leadership.takeForeignRenewal(nowNanos)) {
-                write(new Decision.Renew(writes.nextNumber(), LeadershipWrites.TIMEOUT, List.of(held.lease())));
+                write(new LeadershipDecision.Renew(
+                        writes.nextNumber(), LeadershipWrites.TIMEOUT, List.of(held.lease())));
             }
             return;
         }
@@ -419,13 +420,14 @@ public final class LeadershipRules {
                 incarnation,
                 leadership.candidate.exitProofDigest(exitProofDigest),
                 wall,
-                snapshot.leadershipState(leadership.name).before().map(ClusterSnapshot.FormerHolder::name),
+                snapshot.leadershipState(leadership.name).before().map(ClusterSnapshot.PreviousHolder::name),
                 placement.why(snapshot.self()),
                 Optional.empty());
         long number = writes.nextNumber();
         LeaseTiming wanted = leadership.select(timing);
         leadership.claimSent(number, wanted, nowNanos);
-        write(new Decision.Claim(number, wanted.tenure(), leadership.name, holder, leadership.duration(wanted), left));
+        write(new LeadershipDecision.Claim(
+                number, wanted.tenure(), leadership.name, holder, leadership.duration(wanted), left));
     }
 
     private void hold(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
@@ -474,7 +476,7 @@ public final class LeadershipRules {
         if (leadership.isHeldBy(held)) {
             long number = writes.nextNumber();
             leadership.granted.changeSent(number, nowNanos);
-            write(new Decision.ChangeLease(
+            write(new LeadershipDecision.ChangeLease(
                     number,
                     LeadershipWrites.TIMEOUT,
                     leadership.name,
@@ -515,7 +517,7 @@ public final class LeadershipRules {
                 && leadership.isStopOverdue(nowNanos)
                 && leadership.isHeldBy(held)
                 && !held.orElseThrow().holder().isStopOverdue()) {
-            write(new Decision.Update(
+            write(new LeadershipDecision.Update(
                     writes.nextNumber(),
                     LeadershipWrites.TIMEOUT,
                     leadership.name,
@@ -529,7 +531,7 @@ public final class LeadershipRules {
         givenUp.add(leadership.token());
         leadership.end(why, keptNanos, nowNanos);
         if (leadership.stage() == Stage.STOPPING) {
-            decisions.add(new Decision.Stop(leadership.name, leadership.token(), why, cause.isEmpty()));
+            decisions.add(new LeadershipDecision.Stop(leadership.name, leadership.token(), why, cause.isEmpty()));
         }
     }
 
@@ -545,7 +547,7 @@ public final class LeadershipRules {
                     .filter(any -> leadership.isHeldBy(held)
                             && held.orElseThrow().holder().end().isEmpty())
                     .map(why -> held.orElseThrow().ending(why));
-            write(new Decision.Release(
+            write(new LeadershipDecision.Release(
                     writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.token(), last));
         }
     }
@@ -566,7 +568,7 @@ public final class LeadershipRules {
     private void renew(List<HeldLeadership> due) {
         due.forEach(leadership -> leadership.lease().requestSent(nowNanos));
         for (int from = 0; from < due.size(); from += MAX_LEASES_PER_RENEWAL) {
-            write(new Decision.Renew(
+            write(new LeadershipDecision.Renew(
                     writes.nextNumber(),
                     timing.tenure(),
                     due.subList(from, Math.min(due.size(), from + MAX_LEASES_PER_RENEWAL)).stream()
@@ -575,7 +577,7 @@ public final class LeadershipRules {
         }
     }
 
-    private void write(Decision.Write write) {
+    private void write(LeadershipDecision.Write write) {
         writes.add(write, nowNanos);
     }
 

@@ -19,13 +19,13 @@ final class LeadershipWrites {
     private static final int MAX_PENDING = 32;
 
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
-    private final Consumer<Decision> decisions;
+    private final Consumer<LeadershipDecision> decisions;
     private long lastNumber;
 
     /** A write, and when it was sent. */
-    record Pending(Decision.Write write, long nanos) {}
+    record Pending(LeadershipDecision.Write write, long nanos) {}
 
-    LeadershipWrites(Consumer<Decision> decisions) {
+    LeadershipWrites(Consumer<LeadershipDecision> decisions) {
         this.decisions = decisions;
     }
 
@@ -33,7 +33,7 @@ final class LeadershipWrites {
         return ++lastNumber;
     }
 
-    void add(Decision.Write write, long nowNanos) {
+    void add(LeadershipDecision.Write write, long nowNanos) {
         pending.put(write.number(), new Pending(write, nowNanos));
         decisions.accept(write);
     }

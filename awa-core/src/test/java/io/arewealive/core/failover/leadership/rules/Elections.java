@@ -1,9 +1,9 @@
 package io.arewealive.core.failover.leadership.rules;
 
-import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.FormerHolder;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
+import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.PreviousHolder;
 import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,7 @@ final class Elections {
                     new LeadershipState(
                             find(words, "*").map(holder -> new HeldLease(holder, token, 1)),
                             words.stream().map(Elections::candidate).toList(),
-                            find(words, "<").map(holder -> new FormerHolder(holder, LeadershipEnd.RELEASED)),
+                            find(words, "<").map(holder -> new PreviousHolder(holder, LeadershipEnd.RELEASED)),
                             Optional.empty()));
         }
         return new ClusterSnapshot(id('a'), "a", true, states, nodes, true);

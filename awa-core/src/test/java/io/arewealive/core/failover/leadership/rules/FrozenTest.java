@@ -40,20 +40,23 @@ class FrozenTest {
 
     @Test
     void holderLeadsWithoutQuorumUntilItsLeaseIsRevoked() {
-        Decision.Claim claim =
-                decisions(Decision.Claim.class, Duration.ZERO, true).get(0);
+        LeadershipDecision.Claim claim =
+                decisions(LeadershipDecision.Claim.class, Duration.ZERO, true).get(0);
         assertEquals(KvWrite.MAX_LEASE, claim.lease());
         leaderships.written(claim.number(), new Outcome.Done(new CommandId(new UUID(9, 9)), 1, 7, false, 1), 0);
         held = Optional.of(new HeldLease(claim.holder(), 7, 1));
-        assertEquals(1, decisions(Decision.Lead.class, Duration.ZERO, true).size());
+        assertEquals(
+                1, decisions(LeadershipDecision.Lead.class, Duration.ZERO, true).size());
 
         for (int hours = 1; hours < 100; hours++) {
-            assertEquals(List.of(), decisions(Decision.Stop.class, Duration.ofHours(hours), false));
+            assertEquals(List.of(), decisions(LeadershipDecision.Stop.class, Duration.ofHours(hours), false));
         }
 
         held = Optional.empty();
         assertEquals(
-                1, decisions(Decision.Stop.class, Duration.ofHours(100), true).size());
+                1,
+                decisions(LeadershipDecision.Stop.class, Duration.ofHours(100), true)
+                        .size());
     }
 
     @Test
@@ -63,14 +66,14 @@ class FrozenTest {
         held = Optional.of(new HeldLease(holder, 11, 1));
         int renewals = 0;
         for (int minutes = 0; minutes <= 24 * 60; minutes += 10) {
-            renewals += decisions(Decision.Renew.class, Duration.ofMinutes(minutes), true)
+            renewals += decisions(LeadershipDecision.Renew.class, Duration.ofMinutes(minutes), true)
                     .size();
         }
 
         assertEquals(24, renewals);
     }
 
-    private <T extends Decision> List<T> decisions(Class<T> type, Duration time, boolean quorum) {
+    private <T extends LeadershipDecision> List<T> decisions(Class<T> type, Duration time, boolean quorum) {
         var state = new LeadershipState(
                 held, List.of(new Candidate(SELF, "db-1", 0, false, "", "", "")), Optional.empty(), Optional.empty());
         var snapshot = new ClusterSnapshot(

@@ -31,7 +31,7 @@ class LeadershipRulesTest {
 
     private final LeadershipRules leaderships = new LeadershipRules(1, "", new LeaseTiming(Duration.ofSeconds(3)));
     private long nowNanos;
-    private List<Decision> decisions = List.of();
+    private List<LeadershipDecision> decisions = List.of();
 
     /** A service becomes a candidate as soon as it has started, which is before its node has joined the cluster. */
     @Test
@@ -62,8 +62,8 @@ class LeadershipRulesTest {
     void renewsLeaseUntilWorkHasStoppedOrHandoverTimesOut() {
         leaderships.enter("report", 0, false);
         leaderships.extendHandover("report", Duration.ofSeconds(10));
-        Decision.Claim claim = (Decision.Claim) decide(true).stream()
-                .filter(Decision.Claim.class::isInstance)
+        LeadershipDecision.Claim claim = (LeadershipDecision.Claim) decide(true).stream()
+                .filter(LeadershipDecision.Claim.class::isInstance)
                 .findFirst()
                 .orElseThrow();
         leaderships.written(claim.number(), done(), 0);
@@ -111,12 +111,12 @@ class LeadershipRulesTest {
                                 new ClusterSnapshot.ObservedNode("db-2", isOnline, false, false, false)),
                         true);
 
-                List<Decision> first = rules.decide(snapshot, 0, Instant.EPOCH);
-                List<Decision> later =
+                List<LeadershipDecision> first = rules.decide(snapshot, 0, Instant.EPOCH);
+                List<LeadershipDecision> later =
                         rules.decide(snapshot, Duration.ofHours(1).toNanos(), Instant.EPOCH);
 
-                boolean claims =
-                        Stream.concat(first.stream(), later.stream()).anyMatch(Decision.Claim.class::isInstance);
+                boolean claims = Stream.concat(first.stream(), later.stream())
+                        .anyMatch(LeadershipDecision.Claim.class::isInstance);
                 assertEquals(!(hasWork && isOnline), claims, "has work: " + hasWork + ", is online: " + isOnline);
                 assertTrue(claims || rules.isWaitingForTurn(), "it must decide again when the available nodes change");
             }
@@ -127,7 +127,7 @@ class LeadershipRulesTest {
     @CsvSource({"false, Renew", "true, Release"})
     void usesClaimWithUnknownOutcomeOnlyIfNoRecoveryFollowed(boolean isRecovered, String expected) {
         leaderships.enter("report", 0, false);
-        var claim = (Decision.Claim) decide(true).get(1);
+        var claim = (LeadershipDecision.Claim) decide(true).get(1);
         leaderships.written(claim.number(), new Outcome.Unknown(done().commandId(), "no answer"), 0);
         var state = new ClusterSnapshot.LeadershipState(
                 Optional.of(new ClusterSnapshot.HeldLease(claim.holder(), 7, 1)),
@@ -149,9 +149,9 @@ class LeadershipRulesTest {
     @ValueSource(booleans = {false, true})
     void releasesLeaseThatItGaveUpBeforeItsRecordWasVisible(boolean entersAgain) {
         leaderships.enter("report", 0, false);
-        List<Decision> first = decide(true);
-        var claim = (Decision.Claim) first.get(1);
-        leaderships.written(((Decision.Write) first.get(0)).number(), done(), 0);
+        List<LeadershipDecision> first = decide(true);
+        var claim = (LeadershipDecision.Claim) first.get(1);
+        leaderships.written(((LeadershipDecision.Write) first.get(0)).number(), done(), 0);
         leaderships.written(claim.number(), done(), 0);
         assertTrue(decisionsAt(Duration.ZERO).contains("Lead"));
         if (entersAgain) {
@@ -159,8 +159,8 @@ class LeadershipRulesTest {
         } else {
             leaderships.resign("report", Duration.ofSeconds(1), 0);
         }
-        for (Decision decision : decisions) {
-            if (decision instanceof Decision.Write write) {
+        for (LeadershipDecision decision : decisions) {
+            if (decision instanceof LeadershipDecision.Write write) {
                 leaderships.written(write.number(), done(), 0);
             }
         }
@@ -179,7 +179,7 @@ class LeadershipRulesTest {
         leaderships.decide(snapshot, 0, Instant.EPOCH);
 
         assertInstanceOf(
-                Decision.Release.class,
+                LeadershipDecision.Release.class,
                 leaderships.decide(snapshot, 0, Instant.EPOCH).get(0));
     }
 
@@ -189,7 +189,7 @@ class LeadershipRulesTest {
 
     private void completeRenewals() {
         decisions.stream()
-                .map(Decision.Renew.class::cast)
+                .map(LeadershipDecision.Renew.class::cast)
                 .forEach(renew -> leaderships.written(renew.number(), done(), nowNanos));
     }
 
@@ -201,7 +201,7 @@ class LeadershipRulesTest {
                 .toList();
     }
 
-    private List<Decision> decide(boolean quorum) {
+    private List<LeadershipDecision> decide(boolean quorum) {
         var self = new ClusterSnapshot.ObservedNode("db-1", true, true, false, false);
         return leaderships.decide(
                 new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(), Map.of(SELF, self), quorum),

@@ -70,7 +70,7 @@ class OrphanedLeasesTest {
 
         leaderships.processEnded("theirs");
 
-        Decision.Claim claim = claimed(snapshot, 0).orElseThrow();
+        LeadershipDecision.Claim claim = claimed(snapshot, 0).orElseThrow();
         assertEquals(Optional.of(left), claim.left());
         assertEquals(Optional.of("db-2"), claim.holder().before());
         assertEquals("db-2 held it: its process ended", claim.holder().why().get(0));
@@ -96,24 +96,24 @@ class OrphanedLeasesTest {
         assertEquals(CANDIDATE_DELAY, leaderships.deadlineNanos());
 
         assertEquals(
-                isCandidate ? List.of(Decision.Claim.class) : List.of(Decision.Release.class),
+                isCandidate ? List.of(LeadershipDecision.Claim.class) : List.of(LeadershipDecision.Release.class),
                 leaderships.decide(snapshot, CANDIDATE_DELAY, Instant.EPOCH).stream()
-                        .map(Decision::getClass)
+                        .map(LeadershipDecision::getClass)
                         .toList());
         assertEquals(List.of(), released(snapshot), "it has been released already");
     }
 
-    private Optional<Decision.Claim> claimed(ClusterSnapshot snapshot, long nanos) {
+    private Optional<LeadershipDecision.Claim> claimed(ClusterSnapshot snapshot, long nanos) {
         return leaderships.decide(snapshot, nanos, Instant.EPOCH).stream()
-                .filter(Decision.Claim.class::isInstance)
-                .map(Decision.Claim.class::cast)
+                .filter(LeadershipDecision.Claim.class::isInstance)
+                .map(LeadershipDecision.Claim.class::cast)
                 .findFirst();
     }
 
     private List<Long> released(ClusterSnapshot snapshot) {
         return leaderships.decide(snapshot, 0, Instant.EPOCH).stream()
-                .filter(Decision.Release.class::isInstance)
-                .map(decision -> ((Decision.Release) decision).lease())
+                .filter(LeadershipDecision.Release.class::isInstance)
+                .map(decision -> ((LeadershipDecision.Release) decision).lease())
                 .toList();
     }
 

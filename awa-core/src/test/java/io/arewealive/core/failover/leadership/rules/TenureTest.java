@@ -47,7 +47,7 @@ class TenureTest {
 
     private final KvState store = new KvState();
     private final LeadershipRules rules = new LeadershipRules(2, "own proof", new LeaseTiming(LEASE));
-    private final List<Decision> decided = new ArrayList<>();
+    private final List<LeadershipDecision> decided = new ArrayList<>();
     private final Set<Class<?>> lost = new HashSet<>();
     private final Set<Class<?>> unanswered = new HashSet<>();
     private boolean isComplete = true;
@@ -62,19 +62,20 @@ class TenureTest {
     @Test
     void leadsFromEachConfirmedRequestAndStopsWithoutOne() {
         assertEquals("4 Claim, 4 Lead until 40, 13 Renew, 13 Lead until 49", behindAnother(14));
-        assertEquals("own proof", first(Decision.Claim.class).holder().exitProofDigest());
+        assertEquals("own proof", first(LeadershipDecision.Claim.class).holder().exitProofDigest());
         assertFalse(rules.isWaitingForTurn() || rules.isDone());
 
-        unanswered.add(Decision.Renew.class);
+        unanswered.add(LeadershipDecision.Renew.class);
 
         assertEquals("22 Renew, 31 Renew, 40 Renew, 49 Stop", until(200));
         assertEquals(
-                new Decision.Stop(TASK, 1, "its lease was not renewed in time", false), first(Decision.Stop.class));
+                new LeadershipDecision.Stop(TASK, 1, "its lease was not renewed in time", false),
+                first(LeadershipDecision.Stop.class));
     }
 
     @Test
     void claimWithAnUnknownOutcomeNeedsARenewal() {
-        unanswered.addAll(List.of(Decision.Claim.class, Decision.Renew.class));
+        unanswered.addAll(List.of(LeadershipDecision.Claim.class, LeadershipDecision.Renew.class));
         assertEquals("0 Claim, 0 Renew", until(1));
 
         unanswered.clear();
@@ -91,7 +92,7 @@ class TenureTest {
         apply(new Command.Write(new KvWrite.Revoke(1)));
 
         assertEquals(expected, until(30));
-        assertEquals("its lease has ended", first(Decision.Stop.class).why());
+        assertEquals("its lease has ended", first(LeadershipDecision.Stop.class).why());
     }
 
     @ParameterizedTest
@@ -115,20 +116,24 @@ class TenureTest {
         rules.resign(TASK, Duration.ofSeconds(59), nanos);
         rules.stopped(TASK, 1, nanos);
         assertEquals("1 Stop, 9 Renew, 18 Renew", until(30));
-        assertTrue(first(Decision.Stop.class).isResignation());
+        assertTrue(first(LeadershipDecision.Stop.class).isResignation());
         rules.stopped(TASK, 7, nanos);
         assertEquals("", until(40));
 
         rules.stopped(TASK, 1, nanos);
-        lost.add(Decision.Release.class);
+        lost.add(LeadershipDecision.Release.class);
         assertEquals("40 Release", until(41));
         assertEquals(
                 Optional.of("it resigned"),
-                first(Decision.Release.class).last().orElseThrow().holder().end());
+                first(LeadershipDecision.Release.class)
+                        .last()
+                        .orElseThrow()
+                        .holder()
+                        .end());
         lost.clear();
         rules.taskFailed(TASK, "too late", Duration.ZERO, Duration.ofHours(1), nanos);
         assertEquals("49 Release, 60 Claim, 60 Lead until 96", until(61));
-        assertEquals(Optional.empty(), first(Decision.Release.class).last());
+        assertEquals(Optional.empty(), first(LeadershipDecision.Release.class).last());
         assertFalse(state().candidates().get(0).hasFailed());
     }
 
@@ -158,7 +163,7 @@ class TenureTest {
 
         String decisions = until(181);
 
-        assertTrue(first(Decision.Stop.class).why().startsWith(why), decisions);
+        assertTrue(first(LeadershipDecision.Stop.class).why().startsWith(why), decisions);
         assertTrue(
                 decisions.endsWith("171 Renew, 180 Renew")
                         && state().held().orElseThrow().holder().isStopOverdue(),
@@ -194,7 +199,7 @@ class TenureTest {
         rules.withdraw(TASK);
         holdElsewhere("other", 'c', 1);
         addCandidate("other", "b");
-        lost.add(Decision.Release.class);
+        lost.add(LeadershipDecision.Release.class);
 
         rules.processEnded("proof of c");
 
@@ -228,14 +233,14 @@ class TenureTest {
         rules.enter(TASK, 0, false);
 
         assertEquals("2 Stop", until(3));
-        assertTrue(first(Decision.Stop.class).isResignation());
+        assertTrue(first(LeadershipDecision.Stop.class).isResignation());
         assertFalse(state().candidates().get(0).hasWork());
     }
 
     @Test
     void longerLeaseCountsOnlyWhenTheStoreHasConfirmedIt() {
         until(6);
-        unanswered.add(Decision.ChangeLease.class);
+        unanswered.add(LeadershipDecision.ChangeLease.class);
 
         rules.setTiming(new LeaseTiming(LEASE.multipliedBy(2)));
         assertEquals("6 ChangeLease, 9 Renew, 9 Lead until 45", until(11));
@@ -249,7 +254,7 @@ class TenureTest {
         rules.setTiming(new LeaseTiming(LEASE).lengthenedTo(LEASE.multipliedBy(5)));
         assertEquals("4 Claim, 4 Lead until 184", behindAnother(5));
 
-        lost.add(Decision.Release.class);
+        lost.add(LeadershipDecision.Release.class);
         rules.withdraw(TASK);
         until(6);
         rules.stopped(TASK, 1, nanos);
@@ -297,16 +302,16 @@ class TenureTest {
     void leaseThatIsFoundMayBeThatOfAnEarlierAndShorterClaim() {
         isAnswering = false;
         until(1);
-        Decision.Claim late = first(Decision.Claim.class);
+        LeadershipDecision.Claim late = first(LeadershipDecision.Claim.class);
         rules.setTiming(new LeaseTiming(LEASE.multipliedBy(2)));
         rules.written(late.number(), UNKNOWN, nanos);
         assertEquals("1 Claim", until(2));
 
         apply(LeadershipCommands.command(late));
-        rules.written(first(Decision.Claim.class).number(), UNKNOWN, nanos);
+        rules.written(first(LeadershipDecision.Claim.class).number(), UNKNOWN, nanos);
         rules.leasesLost(requested -> requested < START);
         isAnswering = true;
-        lost.add(Decision.ChangeLease.class);
+        lost.add(LeadershipDecision.ChangeLease.class);
 
         assertEquals("2 ChangeLease, 2 Renew, 2 Lead until 38", until(3));
     }
@@ -323,7 +328,8 @@ class TenureTest {
 
         assertEquals("9 Renew, ".repeat(5) + "9 Stop" + ", 9 Lead until 45".repeat(3), until(10));
 
-        assertEquals(List.of(1L, 2L, 3L, 4L), first(Decision.Renew.class).leases());
+        assertEquals(
+                List.of(1L, 2L, 3L, 4L), first(LeadershipDecision.Renew.class).leases());
     }
 
     @Test
@@ -338,8 +344,8 @@ class TenureTest {
 
         assertEquals(2, decisions.split("Stop", -1).length, decisions);
         assertEquals(
-                new Decision.Stop("second", 1, "it had more than its share of the group g", false),
-                first(Decision.Stop.class));
+                new LeadershipDecision.Stop("second", 1, "it had more than its share of the group g", false),
+                first(LeadershipDecision.Stop.class));
     }
 
     /** The other candidate comes first, but neither claims nor preempts. */
@@ -351,12 +357,12 @@ class TenureTest {
 
     private void addCandidate(String name, String word) {
         apply(LeadershipCommands.command(
-                new Decision.Enter(0, LEASE, new TreeMap<>(Map.of(name, Elections.candidate(word))))));
+                new LeadershipDecision.Enter(0, LEASE, new TreeMap<>(Map.of(name, Elections.candidate(word))))));
     }
 
     private void holdElsewhere(String name, char node, long start) {
         apply(LeadershipCommands.command(
-                new Decision.Claim(0, LEASE, name, Elections.holder(node, start), LEASE, Optional.empty())));
+                new LeadershipDecision.Claim(0, LEASE, name, Elections.holder(node, start), LEASE, Optional.empty())));
     }
 
     /** Returns the decisions before this second, except for candidacies. */
@@ -366,7 +372,7 @@ class TenureTest {
         decided.clear();
         for (int steps = 0; nanos < end; steps++) {
             assertTrue(steps < 200, "busy loop");
-            List<Decision> decisions = rules.decide(
+            List<LeadershipDecision> decisions = rules.decide(
                     new ClusterSnapshot(
                             Elections.id('a'),
                             "a",
@@ -377,21 +383,24 @@ class TenureTest {
                     nanos,
                     Instant.EPOCH);
             decisions.forEach(decision -> execute(decision, text));
-            if (decisions.stream().noneMatch(Decision.Write.class::isInstance)) {
+            if (decisions.stream().noneMatch(LeadershipDecision.Write.class::isInstance)) {
                 nanos = Math.min(end, Math.max(nanos, rules.deadlineNanos()));
             }
         }
         return text.toString();
     }
 
-    private void execute(Decision decision, StringJoiner text) {
+    private void execute(LeadershipDecision decision, StringJoiner text) {
         decided.add(decision);
         Class<?> type = decision.getClass();
-        if (type != Decision.Enter.class && type != Decision.Withdraw.class) {
+        if (type != LeadershipDecision.Enter.class && type != LeadershipDecision.Withdraw.class) {
             text.add((nanos - START) / SECOND + " " + type.getSimpleName()
-                    + (decision instanceof Decision.Lead lead ? " until " + (lead.untilNanos() - START) / SECOND : ""));
+                    + (decision instanceof LeadershipDecision.Lead lead
+                            ? " until " + (lead.untilNanos() - START) / SECOND
+                            : ""));
         }
-        if (decision instanceof Decision.Write write && (isAnswering || write instanceof Decision.Enter)) {
+        if (decision instanceof LeadershipDecision.Write write
+                && (isAnswering || write instanceof LeadershipDecision.Enter)) {
             Outcome outcome = lost.contains(type) ? UNKNOWN : apply(LeadershipCommands.command(write));
             rules.written(write.number(), unanswered.contains(type) ? UNKNOWN : outcome, nanos);
         }

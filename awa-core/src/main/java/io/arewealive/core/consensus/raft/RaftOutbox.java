@@ -9,7 +9,7 @@ import java.util.List;
  * Collects the effects of a step. Messages are held back until term and vote are on disk, and are sent only if they still belong to the current
  * term: a reply from an earlier term could contain a promise that no longer holds.
  */
-final class Outbox {
+final class RaftOutbox {
 
     private static final int MAX_HELD = 4096;
 

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RepetitionsTest {
+class FailureSeriesTest {
     @Test
     void seriesIsAProblemFromItsThirdFailureUntilTenMinutesAfterTheLast() {
-        Repetitions series = Repetitions.NONE;
+        FailureSeries series = FailureSeries.NONE;
         List<Integer> tooMany = new ArrayList<>();
         for (int minute = 0; minute <= 60; minute++) {
             Instant now = Instant.EPOCH.plus(Duration.ofMinutes(minute));

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A destination for alerts that is registered on this node. */
-public interface Receiver {
+public interface AlertReceiver {
 
     String name();
 

@@ -8,13 +8,13 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /** Lists directories in a sorted map of keys. All keys below a directory are adjacent, so that each subdirectory is skipped in one step. */
-final class Directories {
+final class KeyDirectories {
 
     private static final char AFTER_SLASH = '/' + 1;
 
     private final NavigableMap<String, KvEntry> keys;
 
-    Directories(NavigableMap<String, KvEntry> keys) {
+    KeyDirectories(NavigableMap<String, KvEntry> keys) {
         this.keys = keys;
     }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** The known commit index of the log, from which the ids of new commands are derived. Thread-safe. */
-final class LogPosition {
+final class KnownCommitIndex {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

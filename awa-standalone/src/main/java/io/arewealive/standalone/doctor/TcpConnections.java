@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the open TCP connections from the kernel's tables on Linux. */
-final class Connections {
+final class TcpConnections {
 
     private static final String ESTABLISHED = "01";
     private static final int WORD = 4;
 
-    private Connections() {}
+    private TcpConnections() {}
 
     /** Returns the remote addresses of connections to a local port; empty if the tables cannot be read. */
     static Optional<Set<InetAddress>> to(int port) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *     2m 46s}
  * @param end when and why the alert was cleared
  */
-record Message(
+record AlertMessage(
         String id,
         boolean isRaised,
         String cluster,
@@ -50,16 +50,16 @@ record Message(
     /** The maximum number of alerts that the text of a summary lists. */
     private static final int MAX_LISTED = 10;
 
-    static Message of(Notice notice, String cluster) {
+    static AlertMessage of(Notice notice, String cluster) {
         return notice instanceof Notice.Transition transition
                 ? of(transition.alert(), cluster)
                 : of((Notice.Summary) notice, cluster);
     }
 
-    static Message of(Alert alert, String cluster) {
+    static AlertMessage of(Alert alert, String cluster) {
         Problem problem = alert.report().problem();
 
-        return new Message(
+        return new AlertMessage(
                 alert.id(),
                 alert.isOpen(),
                 cluster,
@@ -91,7 +91,7 @@ record Message(
         };
     }
 
-    private static Message of(Notice.Summary summary, String cluster) {
+    private static AlertMessage of(Notice.Summary summary, String cluster) {
         long raised = summary.transitions().stream().filter(Alert::isOpen).count();
         String changes = summary.isComplete()
                 ? raised + " raised and " + (summary.transitions().size() - raised) + " cleared"
@@ -100,7 +100,7 @@ record Message(
                 .map(each -> each.report().severity())
                 .max(Comparator.naturalOrder())
                 .orElse(Severity.INFO);
-        return new Message(
+        return new AlertMessage(
                 summary.id(),
                 !summary.open().isEmpty(),
                 cluster,
@@ -116,8 +116,8 @@ record Message(
     }
 
     /** Creates a test message. It opens no alert at the receiver, so nothing has to be cleared afterward. */
-    static Message test(String cluster, String receiver, String node, Instant now) {
-        return new Message(
+    static AlertMessage test(String cluster, String receiver, String node, Instant now) {
+        return new AlertMessage(
                 "test-" + now.toEpochMilli(),
                 false,
                 cluster,
@@ -153,12 +153,13 @@ record Message(
         return isRaised && summary.isEmpty();
     }
 
-    Message asCleared() {
-        return new Message(id, false, cluster, code, severity, subject, message, remedy, since, headline, end, summary);
+    AlertMessage asCleared() {
+        return new AlertMessage(
+                id, false, cluster, code, severity, subject, message, remedy, since, headline, end, summary);
     }
 
     /** Returns a copy of this summary in which each alert's message is replaced by its problem code. */
-    Message withoutTexts() {
+    AlertMessage withoutTexts() {
         Notice.Summary all = summary.orElseThrow();
         return of(
                 new Notice.Summary(
@@ -189,13 +190,13 @@ record Message(
      * Returns the alerts to list in the text of a summary: first the open alerts, most severe first, and then the
      * cleared alerts.
      */
-    List<Message> listed() {
+    List<AlertMessage> listed() {
         return summary.stream()
                 .flatMap(each -> Stream.concat(
                         each.open().stream(), each.transitions().stream().filter(alert -> !alert.isOpen())))
                 .map(each -> of(each, cluster))
-                .sorted(Comparator.comparing(Message::isRaised)
-                        .thenComparing(Message::severity)
+                .sorted(Comparator.comparing(AlertMessage::isRaised)
+                        .thenComparing(AlertMessage::severity)
                         .reversed())
                 .limit(MAX_LISTED)
                 .toList();

@@ -12,4 +12,4 @@ import java.util.List;
  * @param nanos the node's monotonic clock
  * @param time the cluster time
  */
-public record Observation(List<Problem> problems, Duration notifyHold, long nanos, Instant time) {}
+public record ObservedProblems(List<Problem> problems, Duration notifyHold, long nanos, Instant time) {}

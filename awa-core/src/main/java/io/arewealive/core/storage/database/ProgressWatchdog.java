@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>The next heartbeat of an abandoned task throws, so that it ends if it can.
  */
-final class Watchdog {
+final class ProgressWatchdog {
 
     private final Duration stallTimeout;
     private final Runnable onHeartbeat;
@@ -28,7 +28,7 @@ final class Watchdog {
      * @param timeout how long the task may run without a heartbeat
      * @param onHeartbeat called at each heartbeat; may end the task by throwing
      */
-    Watchdog(Duration timeout, Runnable onHeartbeat) {
+    ProgressWatchdog(Duration timeout, Runnable onHeartbeat) {
         this.stallTimeout = timeout;
         this.onHeartbeat = onHeartbeat;
     }

@@ -5,9 +5,9 @@ import io.arewealive.core.alerts.rules.SendResult;
 /**
  * A transport to one alert destination, such as a webhook or a mail recipient. Every wait for a response has a timeout.
  */
-interface Channel {
+interface ReceiverChannel {
 
-    SendResult send(Message message);
+    SendResult send(AlertMessage message);
 
     /**
      * Tests the connection without sending a message. Returns {@link SendResult#DELIVERED} if the connection succeeds.

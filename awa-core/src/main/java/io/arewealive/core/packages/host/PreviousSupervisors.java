@@ -19,8 +19,8 @@ import java.util.Map;
  * The stop supervisors of an earlier start of this node, which may still be stopping packages. They are identified once, before this start
  * has one of its own. Not thread-safe.
  */
-public final class FormerSupervisors {
-    private static final AsyncLogger LOG = AsyncLogger.of(FormerSupervisors.class);
+public final class PreviousSupervisors {
+    private static final AsyncLogger LOG = AsyncLogger.of(PreviousSupervisors.class);
     private static final Duration MARGIN = Duration.ofMinutes(2);
 
     /** A supervisor tries a stop twice, and each time may also wait that long for the status. */
@@ -31,7 +31,7 @@ public final class FormerSupervisors {
     private final Map<Path, Long> pids = new HashMap<>();
 
     /** Finds the shells that use these directories, and tells them to leave the packages that they cannot stop to this process. */
-    public FormerSupervisors(Threads threads, List<Path> directories) {
+    public PreviousSupervisors(Threads threads, List<Path> directories) {
         this.threads = threads;
         this.sinceNanos = threads.nowNanos();
         for (Path directory : directories) {

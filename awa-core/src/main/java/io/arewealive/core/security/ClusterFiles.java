@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files that are the same on all servers of a cluster. Their names begin with {@code cluster.}. */
-final class ClusterPart {
+final class ClusterFiles {
 
     static final String SETTINGS = "cluster.properties";
     static final String KEYS = "cluster.p12";
@@ -35,7 +35,7 @@ final class ClusterPart {
 
     private final Path directory;
 
-    ClusterPart(Path directory) {
+    ClusterFiles(Path directory) {
         this.directory = directory;
     }
 
@@ -94,7 +94,7 @@ final class ClusterPart {
     }
 
     /** Copies all files from another directory. */
-    void copyFrom(ClusterPart other) {
+    void copyFrom(ClusterFiles other) {
         write(other.contents());
     }
 
@@ -108,7 +108,7 @@ final class ClusterPart {
         try (Stream<Path> all = Files.list(directory.toAbsolutePath())) {
             Map<String, byte[]> files = all.filter(Files::isRegularFile)
                     .map(file -> String.valueOf(file.getFileName()))
-                    .filter(ClusterPart::isShared)
+                    .filter(ClusterFiles::isShared)
                     .collect(Collectors.toMap(name -> name, this::bytes));
             if (files.size() > MAX_FILES) {
                 throw new InitException(
@@ -144,7 +144,7 @@ final class ClusterPart {
         }
     }
 
-    boolean equalsIn(ClusterPart other, String name) {
+    boolean equalsIn(ClusterFiles other, String name) {
         return Arrays.equals(bytes(name), other.bytes(name));
     }
 

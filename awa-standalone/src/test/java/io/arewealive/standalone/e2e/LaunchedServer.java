@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * One server of the launcher in a directory with a {@code cluster_info.json}, as an operator sets it up, and the commands that the operator
  * runs there.
  */
-final class Box implements AutoCloseable {
+final class LaunchedServer implements AutoCloseable {
 
     static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -38,7 +38,7 @@ final class Box implements AutoCloseable {
     private int starts;
     private boolean hasDatabase = true;
 
-    Box(Path home, String name) {
+    LaunchedServer(Path home, String name) {
         this.name = name;
         this.port = Ports.free();
         try {
@@ -71,7 +71,7 @@ final class Box implements AutoCloseable {
     }
 
     /** Starts the server without an SQL database, which is half of the work of a server start. */
-    Box withoutDatabase() {
+    LaunchedServer withoutDatabase() {
         hasDatabase = false;
         return this;
     }
@@ -90,12 +90,12 @@ final class Box implements AutoCloseable {
     }
 
     /** Starts the server. The log of each start goes to a separate file. */
-    Box start(String... options) {
+    LaunchedServer start(String... options) {
         return startBy(List.of(), options);
     }
 
     /** Starts the server in its own process group, as a service manager does. */
-    Box startAsGroup(String... options) {
+    LaunchedServer startAsGroup(String... options) {
         return startBy(List.of("setsid"), options);
     }
 
@@ -105,7 +105,7 @@ final class Box implements AutoCloseable {
     }
 
     /** Starts the server through another program, which must replace itself with the server, as {@code exec} does. */
-    Box startBy(List<String> program, String... options) {
+    LaunchedServer startBy(List<String> program, String... options) {
         List<String> command = new ArrayList<>(program);
         command.addAll(Launcher.command(
                 Stream.concat(Stream.of("server"), Stream.of(options)).toArray(String[]::new)));
@@ -113,7 +113,7 @@ final class Box implements AutoCloseable {
     }
 
     /** Starts any program that runs the node, such as another release or an application. */
-    Box startCommand(List<String> command) {
+    LaunchedServer startCommand(List<String> command) {
         starts++;
         try {
             ProcessBuilder server = Launcher.builder(directory, command)
@@ -129,7 +129,7 @@ final class Box implements AutoCloseable {
         return this;
     }
 
-    Box awaitServing() {
+    LaunchedServer awaitServing() {
         await(name + " serves").atMost(LONGEST).until(() -> {
             if (!isRunning()) {
                 throw new AssertionError(name + " ended: " + log());
@@ -140,7 +140,7 @@ final class Box implements AutoCloseable {
     }
 
     /** Waits until {@code awa status} reports no problem. On a busy machine, a server may warn for a moment. */
-    Box awaitHealthy() {
+    LaunchedServer awaitHealthy() {
         await(name + " reports no problem").atMost(LONGEST).untilAsserted(() -> {
             Result shown = awa("status");
             assertEquals(0, shown.code(), shown::toString);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("R16")
 @EnabledOnOs(OS.LINUX)
-class FormerSupervisorsIT {
+class PreviousSupervisorsIT {
     @TempDir
     Path directory;
 
@@ -43,38 +43,38 @@ class FormerSupervisorsIT {
         threads.close();
     }
 
-    private static boolean waits(FormerSupervisors former) {
-        former.update(List.of(PackageDefinition.DEFAULT));
-        return former.isAnyRunning();
+    private static boolean waits(PreviousSupervisors previous) {
+        previous.update(List.of(PackageDefinition.DEFAULT));
+        return previous.isAnyRunning();
     }
 
     @Test
     void waitsForTheFormerSupervisorButNotForItsOwn() throws Exception {
         startShell(directory);
-        var former = new FormerSupervisors(threads, List.of(directory));
-        assertTrue(waits(former));
+        var previous = new PreviousSupervisors(threads, List.of(directory));
+        assertTrue(waits(previous));
 
         shell.destroyForcibly().waitFor();
         startShell(directory);
 
-        assertFalse(waits(former));
+        assertFalse(waits(previous));
     }
 
     @Test
     void ignoresAnotherProcessWithThatId() throws IOException {
         startShell(directory.resolve("other"));
 
-        assertFalse(waits(new FormerSupervisors(threads, List.of(directory))));
+        assertFalse(waits(new PreviousSupervisors(threads, List.of(directory))));
     }
 
     @Test
     void givesUpOnASupervisorThatHangs() throws IOException {
         startShell(directory);
-        var former = new FormerSupervisors(threads, List.of(directory));
+        var previous = new PreviousSupervisors(threads, List.of(directory));
 
         nanos.set(Duration.ofSeconds(160).toNanos());
-        assertTrue(waits(former));
+        assertTrue(waits(previous));
         nanos.incrementAndGet();
-        assertFalse(waits(former));
+        assertFalse(waits(previous));
     }
 }

@@ -22,7 +22,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Starts the node from the properties and the {@code DataSource} of the application. */
-final class NodeSetup {
+final class NodeStarter {
 
     private static final Log LOG = LogFactory.getLog("io.arewealive");
     private static final int MAX_NAME_LENGTH = 64;
@@ -37,13 +37,13 @@ final class NodeSetup {
     private final ObjectProvider<DataSource> dataSources;
     private final Map<String, AwaProperties.Value> settings;
 
-    NodeSetup(ConfigurableEnvironment environment, ObjectProvider<DataSource> dataSources) {
+    NodeStarter(ConfigurableEnvironment environment, ObjectProvider<DataSource> dataSources) {
         this.environment = environment;
         this.dataSources = dataSources;
         var properties = new AwaProperties(environment);
         this.settings = properties.read();
         settings.remove(IfEnabled.PROPERTY);
-        properties.misspelledVariables().forEach(NodeSetup::warnOfMisspelling);
+        properties.misspelledVariables().forEach(NodeStarter::warnOfMisspelling);
     }
 
     private static void warnOfMisspelling(String variable, String meant) {

@@ -4,11 +4,11 @@ import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Parameter;
 
 /** Reads and checks the numeric arguments of operations that return lists. */
-final class Limits {
+final class ListLimits {
 
     private static final String NAME = "limit";
 
-    private Limits() {}
+    private ListLimits() {}
 
     static Parameter parameter(int ifZero, int max) {
         return Parameter.integer(

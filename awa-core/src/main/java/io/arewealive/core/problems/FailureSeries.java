@@ -11,15 +11,15 @@ import java.time.Instant;
  * @param first when it began
  * @param last when its latest failure happened
  */
-public record Repetitions(int count, Instant first, Instant last) {
+public record FailureSeries(int count, Instant first, Instant last) {
     public static final Duration GAP = Duration.ofMinutes(10);
-    public static final Repetitions NONE = new Repetitions(0, Instant.EPOCH, Instant.EPOCH);
+    public static final FailureSeries NONE = new FailureSeries(0, Instant.EPOCH, Instant.EPOCH);
 
     private static final int TOO_MANY = 3;
 
     /** Returns the series after another failure. */
-    public Repetitions with(Instant time) {
-        return lasts(time) ? new Repetitions(count + 1, first, time) : new Repetitions(1, time, time);
+    public FailureSeries with(Instant time) {
+        return lasts(time) ? new FailureSeries(count + 1, first, time) : new FailureSeries(1, time, time);
     }
 
     /** Returns whether a failure at this time would continue the series. */

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** An action that the rules request. Actions are executed in the order in which they are returned. */
-public sealed interface Decision {
+public sealed interface LeadershipDecision {
 
     /** A write to the replicated store. Its outcome is reported to {@link LeadershipRules#written} . */
-    sealed interface Write extends Decision {
+    sealed interface Write extends LeadershipDecision {
         /** Identifies the write when its outcome is reported. */
         long number();
 
@@ -54,11 +54,11 @@ public sealed interface Decision {
     record Withdraw(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 
     /** This node is the leader until this time of its monotonic clock, unless a later decision changes that. */
-    record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements Decision {}
+    record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements LeadershipDecision {}
 
     /**
      * This node is no longer the leader. {@link LeadershipRules#stopped} must be called when everything on this node has been notified and
      * has stopped.
      */
-    record Stop(String name, long token, String why, boolean isResignation) implements Decision {}
+    record Stop(String name, long token, String why, boolean isResignation) implements LeadershipDecision {}
 }

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The watchdog gives up on work that makes no progress. */
-class WatchdogTest {
+class ProgressWatchdogTest {
 
     @Test
     void returnsTheResultOrException() throws Exception {
-        var watchdog = new Watchdog(Duration.ofMinutes(1), () -> {});
+        var watchdog = new ProgressWatchdog(Duration.ofMinutes(1), () -> {});
 
         assertEquals(7, watchdog.run(() -> 7));
 
@@ -30,7 +30,7 @@ class WatchdogTest {
 
     @Test
     void givesUpStalledWorkWhichEndsAtItsNextHeartbeat() {
-        var shortWatchdog = new Watchdog(Duration.ofMillis(50), () -> {});
+        var shortWatchdog = new ProgressWatchdog(Duration.ofMillis(50), () -> {});
         var release = new CountDownLatch(1);
         var ended = new FutureTask<>(() -> "ended");
 
@@ -53,7 +53,7 @@ class WatchdogTest {
     @Test
     @Tag("slow")
     void waitsLongerThanTheTimeoutWhileWorkProgresses() throws Exception {
-        var watchdog = new Watchdog(Duration.ofMillis(500), () -> {});
+        var watchdog = new ProgressWatchdog(Duration.ofMillis(500), () -> {});
         long enough = Duration.ofMillis(1_200).toNanos();
 
         long lasted = watchdog.run(() -> {

@@ -3,7 +3,7 @@ package io.arewealive.core.fleet.service;
 import java.util.stream.Stream;
 
 /** The replication state that a service reports about itself. */
-public enum Replication {
+public enum ReplicationState {
     PRIMARY,
     /** A replica that has finished its initial sync, and is connected to its primary. */
     REPLICATING,
@@ -12,7 +12,7 @@ public enum Replication {
     UNKNOWN;
 
     /** Parses a state, ignoring case. Any other word is {@link #UNKNOWN}. */
-    public static Replication of(String word) {
+    public static ReplicationState of(String word) {
         return Stream.of(values())
                 .filter(state -> state.name().equalsIgnoreCase(word))
                 .findFirst()

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Speaks HTTP/1.0 and 1.1 on a connection, with Apache HttpCore. Thread-safe. */
-final class Protocol {
+final class HttpProtocol {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Protocol.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HttpProtocol.class);
     private static final Http1Config LIMITS = Http1Config.custom()
             .setMaxLineLength(ConnectionLimits.LINE_LENGTH)
             .setMaxHeaderCount(ConnectionLimits.HEADERS)
@@ -51,7 +51,7 @@ final class Protocol {
         Socket open(Socket accepted) throws IOException;
     }
 
-    Protocol(StatusHandler handler, Transport transport) {
+    HttpProtocol(StatusHandler handler, Transport transport) {
         this.handler = handler;
         this.transport = transport;
         this.service = new HttpService(
