@@ -25,8 +25,9 @@ class NodeLocksTest extends LocksFixture {
 
     @Test
     void noLockRemainsWhateverHappensToItsWrites() {
+        List<Fate> choices = List.of(Fate.values());
         for (int seed = 0; seed < 300; seed++) {
-            new Random(seed).ints(6, 0, Fate.values().length).forEach(each -> fates.add(Fate.values()[each]));
+            new Random(seed).ints(6, 0, choices.size()).forEach(each -> fates.add(choices.get(each)));
             Duration delay = Duration.ofSeconds(seed % 2 * 2L);
             attempt(HOUR).ifPresent(lock -> {
                 lock.extend(HOUR.multipliedBy(2));
