@@ -2,7 +2,7 @@ package io.arewealive.core.storage.database;
 
 import java.io.Serial;
 
-/** A row does not contain what was written, or is missing or out of place. */
+/** Thrown if a row is corrupt, missing or out of order. */
 final class BadRow extends RuntimeException {
 
     @Serial

@@ -69,7 +69,9 @@ class ChangeRow {
         hash = change.hash().toString();
     }
 
-    /** Returns the change, if the row contains what was written. */
+    /**
+     * Verifies the checksum and hash of this row and returns its change. Throws {@link BadRow} if the row is corrupt.
+     */
     NodeChange verified() {
         NodeChange change;
         try {
@@ -101,7 +103,7 @@ class ChangeRow {
                 ChangeHash.parse(hash));
     }
 
-    /** Returns all columns. Comparing them also detects a changed text that has the same meaning. */
+    /** Returns all column values. Comparing them also detects altered text that still parses to the same change. */
     private List<Object> columns() {
         return List.of(
                 id,

@@ -21,12 +21,12 @@ import org.eclipse.persistence.sessions.DatabaseLogin;
 import org.eclipse.persistence.sessions.SessionCustomizer;
 
 /**
- * An open database, accessed through EclipseLink. Each operation has an EntityManager of its own, so that a failed one leaves no state
- * behind. Used by one thread at a time.
+ * An open database, accessed through EclipseLink. Each operation uses a new {@code EntityManager}, so that a failed
+ * operation leaves no state behind. Used by one thread at a time.
  */
 final class Database {
 
-    /** How many rows are read or written at once. */
+    /** The number of rows that are read or written at once. */
     static final int PAGE = 1_000;
 
     private final DataSource source;
@@ -39,7 +39,8 @@ final class Database {
      * @param source provides the connections
      * @param prefix the prefix of all table names
      * @param platform EclipseLink's name for the type of database; {@code Auto} to detect it
-     * @param firstError returns the first error since the database was opened that was not reported by an exception
+     * @param firstError returns the first error that the database has logged, without throwing an exception, since it
+     *     was opened
      */
     Database(DataSource source, String prefix, String platform, Supplier<Optional<String>> firstError) {
         this.source = source;
@@ -50,7 +51,10 @@ final class Database {
                         new PersistenceUnit(name, source), settings(name, source, prefix, platform));
     }
 
-    /** Returns all settings that could otherwise be changed by system properties of the host application. */
+    /**
+     * Returns the EclipseLink settings. They include every setting that the host application's system properties could
+     * otherwise change.
+     */
     private static Map<String, Object> settings(String name, DataSource source, String prefix, String platform) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("jakarta.persistence.nonJtaDataSource", source);
@@ -67,7 +71,7 @@ final class Database {
         SessionCustomizer customizer = session -> {
             session.getSessionLog().setLevel(SessionLog.OFF);
             if (session.getDatasourceLogin() instanceof DatabaseLogin login) {
-                login.setQueryRetryAttemptCount(0); // the writer retries itself, and may be closed in the meantime
+                login.setQueryRetryAttemptCount(0); // The writer does its own retries, and may be closed between them.
             }
             session.getDescriptors()
                     .values()
@@ -83,7 +87,7 @@ final class Database {
         }
     }
 
-    /** Runs a transaction. It is atomic, and durable when this returns. */
+    /** Runs a transaction, which is atomic and is durable when this method returns. */
     void transaction(Consumer<EntityManager> work) {
         use(manager -> {
             manager.getTransaction().begin();
@@ -100,7 +104,10 @@ final class Database {
         requireNoError();
     }
 
-    /** Throws if data that was reported as committed may not be on the disk. */
+    /**
+     * Throws if the database has logged an error, because data that was reported as committed may then be missing from
+     * the disk.
+     */
     void requireNoError() {
         errors.get().ifPresent(what -> {
             throw new UncheckedIOException(new IOException(what));

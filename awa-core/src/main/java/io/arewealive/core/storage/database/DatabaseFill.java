@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Fills an empty database from an image, one page per transaction. The state row is written last and makes the content valid. */
+/**
+ * Fills an empty database from a {@link StoreImage}, one page per transaction. The state row is written last and marks
+ * the content as valid.
+ */
 final class DatabaseFill {
 
     private final Database database;
@@ -27,7 +30,7 @@ final class DatabaseFill {
     /**
      * Fills a database from an image.
      *
-     * @param local the events of this node that could be saved, in ascending order
+     * @param local this node's local events that could be read from the previous database, in ascending order
      */
     static void from(StoreImage image, List<Event> local, Database database) {
         List<NodeChange> changes = image.changes();

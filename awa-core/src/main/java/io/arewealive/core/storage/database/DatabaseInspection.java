@@ -13,17 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Verifies the database: reads all of it once, page by page, and throws {@link BadRow} at the first error. Every start does this, although
- * the log could refill the tables: damaged files can make HSQLDB read in an endless loop, and only here is the reader on a thread that can be
- * abandoned. The conditions are:
+ * Verifies a database by reading all of it once, page by page, and throws {@link BadRow} at the first error.
  *
+ * <p>This runs at every startup, even though the tables could be refilled from the log. Damaged files can send HSQLDB
+ * into an endless loop, and the inspection, unlike normal reads and writes, runs on a thread that can be abandoned.
+ *
+ * <p>The inspection checks these conditions:
  * <ol>
- *   <li>the checksum of the state row is correct;
- *   <li>the changes run from the first to the last version of the state row without a gap; each has a correct crc, its hash follows from
- *       the previous one, and the last hash is that of the state row;
- *   <li>the row of each node is the result of its newest stored change, or is missing if that was a deletion;
- *   <li>the rows of nodes and events have correct checksums, and their number and sum are those in the state row;
- *   <li>each row has a valid key. HSQLDB can read a damaged file as a row whose key is null, although the column excludes it.
+ *   <li>The checksum of the state row is correct.
+ *   <li>The changes cover the state row's first to last version without a gap. Each change has a correct CRC and a hash
+ *       that follows from the previous hash, and the last hash equals the hash in the state row.
+ *   <li>Each node row is the result of the node's newest stored change, or is missing if that change was a deletion.
+ *   <li>The node and event rows have correct checksums, and their counts and checksum sums match the state row.
+ *   <li>Each row has a valid key. HSQLDB can read a damaged file as a row with a null key, even though the column
+ *       forbids nulls.
  * </ol>
  */
 final class DatabaseInspection {
@@ -36,7 +39,7 @@ final class DatabaseInspection {
     /**
      * Creates an inspection.
      *
-     * @param heartbeat called between pages to show progress; may end the inspection by throwing
+     * @param heartbeat called between pages to signal progress; may abort the inspection by throwing
      */
     DatabaseInspection(Database database, Runnable heartbeat) {
         this.database = database;
@@ -99,10 +102,11 @@ final class DatabaseInspection {
     }
 
     /**
-     * Compares changes with the current rows of their nodes.
+     * Compares a page of changes with the current rows of their nodes.
      *
-     * <p>A row contains the version of the change that it results from. A change is therefore that of the row, or older, or there is no
-     * row: then a deletion must follow. A row that is older than a change has missed it.
+     * <p>A node row stores the version of the change that produced it. That change must match the row, and older
+     * changes are skipped. A newer change is an error, because the row has missed it. If the node has no row, its last
+     * change must be a deletion.
      */
     private void compareWithNodes(List<ChangeRow> page) {
         List<String> ids = page.stream().map(row -> row.nodeId).distinct().toList();
@@ -198,7 +202,7 @@ final class DatabaseInspection {
         return database.read(manager -> EventTable.page(manager, stream, number, Database.PAGE));
     }
 
-    /** Searches for rows that the queries by page do not return. */
+    /** Throws if the query finds a row with an invalid key. The paged queries would not return such a row. */
     private void requireNone(String table, String invalidKeys) {
         heartbeat.run();
         boolean found = database.read(manager -> !manager.createQuery(invalidKeys)

@@ -3,7 +3,7 @@ package io.arewealive.core.storage.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** The databases that need special statements. */
+/** The database products that need product-specific SQL. */
 public enum DatabaseProduct {
     POSTGRESQL,
     ORACLE,

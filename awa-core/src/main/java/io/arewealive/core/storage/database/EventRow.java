@@ -63,7 +63,10 @@ class EventRow {
         crc = checksum();
     }
 
-    /** Replaces zero bytes and unpaired surrogates, which PostgreSQL rejects and the response of a service may contain. */
+    /**
+     * Replaces NUL characters and unpaired surrogates. PostgreSQL rejects them, and an event may quote a service
+     * response that contains them.
+     */
     private static String storable(String text) {
         return text.replace('\0', '\uFFFD').replaceAll("\\p{IsCs}", "\uFFFD");
     }
@@ -72,7 +75,7 @@ class EventRow {
         return RowJson.word(stream);
     }
 
-    /** Returns the event, if the row contains what was written. */
+    /** Verifies the checksum of this row and returns its event. Throws {@link BadRow} if the row is corrupt. */
     Event verified() {
         try {
             if (checksum() != crc) {

@@ -12,7 +12,10 @@ import java.util.List;
 /** Queries the table {@code events} and deletes old rows. */
 final class EventTable {
 
-    /** Ordered by the entire key: if it were ordered by number only, HSQLDB would sort the rest of the stream for each page. */
+    /**
+     * Selects the events after a given number. The query orders by the entire primary key; if it ordered by number
+     * only, HSQLDB would sort the rest of the stream for each page.
+     */
     private static final String AFTER =
             "select e from EventRow e where e.stream = :stream and e.number > :after order by e.stream, e.number";
 
@@ -26,14 +29,17 @@ final class EventTable {
                 .getResultList();
     }
 
-    /** Returns the events after a number, each verified. */
+    /** Reads and verifies up to {@code limit} events whose number is greater than {@code after}. */
     static List<Event> events(Database database, EventStream stream, long after, int limit) {
         return database.read(manager -> page(manager, stream, after, limit).stream()
                 .map(EventRow::verified)
                 .toList());
     }
 
-    /** Deletes events that are too old or too many, one page per transaction. The newest event of a stream is always kept. */
+    /**
+     * Deletes the events that are older than {@code before} or exceed the count {@code keep}, one page per transaction.
+     * The newest event of a stream is always kept.
+     */
     static void expire(Database database, EventStream stream, Instant before, int keep) {
         boolean more = true;
         while (more) {
@@ -90,7 +96,7 @@ final class EventTable {
                 newest.removeFirst();
             }
         } catch (BadRow e) {
-            // skipped: only this row is damaged, the others are worth keeping
+            // Skip the damaged row; the other rows are still worth keeping.
         }
     }
 }

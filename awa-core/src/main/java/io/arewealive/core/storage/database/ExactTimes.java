@@ -13,8 +13,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges times with the driver in UTC. EclipseLink exchanges them as a {@link Timestamp}, which some drivers convert from and to local time:
- * in a zone with summer time, an hour of each autumn would then mean two times.
+ * Exchanges timestamps with the JDBC driver in UTC. EclipseLink passes them as a {@link Timestamp}, which some drivers
+ * convert to and from local time. In a time zone with daylight saving time, that would make one hour each fall
+ * ambiguous.
  */
 final class ExactTimes {
 

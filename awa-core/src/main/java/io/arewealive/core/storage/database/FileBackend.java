@@ -16,8 +16,8 @@ import javax.sql.DataSource;
 /**
  * Stores the database in files under {@code DATA/db}.
  *
- * <p>A new database is filled in {@code db.new} and replaces the old one by renaming, so a crash leaves either the old or the new one,
- * never a mixture. A damaged database is kept as {@code db.damaged-N}.
+ * <p>A new database is filled in {@code db.new} and then renamed to replace the old database, so a crash leaves either
+ * the old or the new database, never a mixture. A damaged database is kept as {@code db.damaged-N}.
  */
 final class FileBackend implements StoreBackend {
 
@@ -34,14 +34,17 @@ final class FileBackend implements StoreBackend {
     private final Path present;
     private final Path next;
     private long maxLogBytes = INITIAL_MAX_LOG_BYTES;
-    /** How many events were deleted since the data file was last rewritten. */
+    /** The number of events deleted since the data file was last defragmented. */
     private long deleted;
-    /** The size of the log after the last successful commit, once a database is open. */
+    /**
+     * The size of HSQLDB's transaction log after the last successful commit; {@code Long.MAX_VALUE} until a database is
+     * open.
+     */
     private long committedLogBytes = Long.MAX_VALUE;
 
     /**
-     * Whether the damaged database cannot be closed. Its path then remains in use until this process ends, and the new database stays next
-     * to it.
+     * True if the damaged database cannot be closed. Its path then remains in use until this process exits, and the new
+     * database stays in {@code db.new}.
      */
     private boolean cannotClose;
 
@@ -95,7 +98,7 @@ final class FileBackend implements StoreBackend {
         try {
             if (cannotClose) {
                 keepDamaged();
-                return open(next, false); // the next start renames it
+                return open(next, false); // renamed at the next startup
             }
             if (keep) {
                 keepDamaged();
@@ -130,7 +133,10 @@ final class FileBackend implements StoreBackend {
         noteCommit();
     }
 
-    /** HSQLDB reuses the space of deleted rows, but does not release it by itself. */
+    /**
+     * Defragments a large data file once more events have been deleted than remain. HSQLDB reuses the space of deleted
+     * rows, but does not shrink the file by itself.
+     */
     @Override
     public void deleted(Database database, long events, long left) throws SQLException {
         deleted += events;
@@ -155,8 +161,9 @@ final class FileBackend implements StoreBackend {
     /**
      * {@inheritDoc}
      *
-     * <p>Closing writes what is left of a failed transaction, if there is space again: possibly its COMMIT, but not all of its rows. They are
-     * removed from the log.
+     * <p>If disk space has become available again, closing flushes the rest of a failed transaction, possibly including
+     * its COMMIT but not all of its rows. This method therefore truncates the transaction log to the last successful
+     * commit.
      */
     @Override
     public void abandon(Database database) {
@@ -167,7 +174,7 @@ final class FileBackend implements StoreBackend {
         }
     }
 
-    /** Notes that the log contains only complete transactions. */
+    /** Records the current size of the transaction log, which contains only complete transactions at this point. */
     private void noteCommit() {
         committedLogBytes = Hsql.logBytes(cannotClose ? next : present);
     }
@@ -205,7 +212,7 @@ final class FileBackend implements StoreBackend {
         return new Database(source, "", "HSQL", errors::first);
     }
 
-    /** Removes our databases from HSQLDB's list of open ones, whatever their state. */
+    /** Removes the current and the new database from HSQLDB's list of open databases, whatever their state. */
     private void release() {
         if (!cannotClose && !Hsql.release(present)) {
             cannotClose = true;

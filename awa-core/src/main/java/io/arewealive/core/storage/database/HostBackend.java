@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Stores the database as tables in the database of the host application, which is never shut down. */
+/** Stores the tables in the host application's database. AWA never shuts that database down. */
 final class HostBackend implements StoreBackend {
 
     private static final String NO_RIGHT_IN_H2 = "90096";
@@ -31,7 +31,7 @@ final class HostBackend implements StoreBackend {
         return new Opened(database(), fresh);
     }
 
-    /** Replaces the current tables, because the host's database has only one set of them for each node. */
+    /** Drops and recreates the current tables, because each node has only one set of tables in the host's database. */
     @Override
     public Database createNew() throws SQLException {
         withTables(connection -> {
@@ -46,7 +46,10 @@ final class HostBackend implements StoreBackend {
         boolean with(Connection connection) throws SQLException;
     }
 
-    /** Determines the tables of this node, which another node may have taken over, and runs a task on them. */
+    /**
+     * Claims a set of tables for this node and then runs a task. The claim is repeated each time because another node
+     * may have taken over the previous set.
+     */
     private boolean withTables(Work work) throws SQLException {
         try (Connection connection = connect()) {
             schema = new Schema(slots.claim(connection), "CREATE TABLE", SqlDialect.of(connection));

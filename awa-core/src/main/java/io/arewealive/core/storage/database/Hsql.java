@@ -19,16 +19,17 @@ import org.hsqldb.jdbc.JDBCDataSource;
 /** Access to HSQLDB, configured for durable commits and low heap usage, without a lock file or an application log. */
 final class Hsql {
 
-    /** The schema of a database in files, which keeps rows outside the heap. */
+    /** The schema of a file database. Its cached tables keep their rows on disk instead of on the heap. */
     static final Schema SCHEMA = new Schema("", "CREATE CACHED TABLE", SqlDialect.STANDARD);
 
     private static final String NAME = "awa";
 
     /**
-     * Commits are on the disk when they return, and the lock of the data directory is sufficient.
+     * The settings of a file database. Commits are on disk when they return. HSQLDB's lock file is disabled because the
+     * data directory lock is sufficient.
      *
-     * <p>HSQLDB does not create checkpoints by itself: it would do so on a thread of its own, and a database that is closed in the meantime
-     * hangs or loses its tables. See {@link #checkpoint}.
+     * <p>Automatic checkpoints are disabled too. HSQLDB would run them on a background thread, and a database that is
+     * closed during a checkpoint hangs or loses its tables. See {@link #checkpoint}.
      */
     private static final String SETTINGS = ";hsqldb.write_delay=false"
             + ";hsqldb.lock_file=false"
@@ -59,14 +60,16 @@ final class Hsql {
         return source;
     }
 
-    /** Applies the settings at each start, because they are stored in a file that may be damaged or from an older version. */
+    /**
+     * Reapplies the settings at each startup, because HSQLDB stores them in a file that may be damaged or come from an
+     * older version.
+     */
     static void applySettings(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET FILES WRITE DELAY FALSE");
             if (shortensItsLog(statement)) {
-                statement.execute(
-                        "SET FILES LOG SIZE 0"); // conditional, because it writes to the log, for which there may be no
-                // space
+                // Run this only if needed: it writes to the transaction log, and the disk may be full.
+                statement.execute("SET FILES LOG SIZE 0");
             }
         }
     }
@@ -78,21 +81,26 @@ final class Hsql {
         }
     }
 
-    /** Returns the errors that HSQLDB logs from now on for the open database in this directory. */
+    /**
+     * Starts recording the errors that HSQLDB logs for the open database in this directory, and returns the recorder.
+     */
     static StoreErrors recordErrors(Path directory) {
         var errors = new StoreErrors();
         DatabaseManager.lookupDatabaseObject(DatabaseType.DB_FILE, path(directory)).logger.appLog = errors;
         return errors;
     }
 
-    /** Writes a checkpoint, so that a start need not replay the log. The database must not be used in the meantime. */
+    /**
+     * Writes a checkpoint, so that the next startup need not replay the transaction log. The database must not be used
+     * during the checkpoint.
+     */
     static void checkpoint(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CHECKPOINT");
         }
     }
 
-    /** Rewrites the data file without the space of deleted rows. */
+    /** Rewrites the data file to release the space of deleted rows. */
     static void defragment(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("CHECKPOINT DEFRAG");
@@ -104,12 +112,12 @@ final class Hsql {
         return directory.resolve(NAME + ".data").toFile().length();
     }
 
-    /** Returns the size of the log that a start would have to replay. */
+    /** Returns the size of the transaction log, which the next startup would have to replay. */
     static long logBytes(Path directory) {
         return directory.resolve(NAME + ".log").toFile().length();
     }
 
-    /** Removes what follows this position in the log. The database must be closed. */
+    /** Truncates the transaction log to the given size. The database must be closed. */
     static void truncateLog(Path directory, long bytes) throws IOException {
         Path log = directory.resolve(NAME + ".log");
         if (Files.exists(log)) {
@@ -119,7 +127,7 @@ final class Hsql {
         }
     }
 
-    /** Writes everything and closes the database, so that nothing must be replayed at the next start. */
+    /** Flushes all data and closes the database, so that the next startup has nothing to replay. */
     static void shutDown(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SHUTDOWN");
@@ -127,13 +135,13 @@ final class Hsql {
     }
 
     /**
-     * Closes the files without writing to them, if HSQLDB still has them open.
+     * Closes the database files without writing to them, if HSQLDB still has them open.
      *
-     * <p>This includes damaged databases that HSQLDB has opened but cannot be connected to. Its list of open databases is by path, so a
-     * path is free for another database only after this call. A thread that reads damaged files in an endless loop holds the lock that
-     * closing needs forever, so the waiting time is limited.
+     * <p>This also closes a damaged database that HSQLDB has opened but that accepts no connections. HSQLDB tracks open
+     * databases by path, so another database can use the path only after this call. The wait is limited, because a
+     * thread that loops endlessly over damaged files never releases the lock that closing needs.
      *
-     * @return whether the path is free
+     * @return true if the path is free
      */
     static boolean release(Path directory) {
         Database open = DatabaseManager.lookupDatabaseObject(DatabaseType.DB_FILE, path(directory));
@@ -146,7 +154,7 @@ final class Hsql {
         return !closing.isAlive();
     }
 
-    /** Deletes a database in memory. */
+    /** Deletes an in-memory database. */
     static void drop(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SHUTDOWN IMMEDIATELY");

@@ -18,7 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the data through EclipseLink. A lock admits one caller at a time; only {@link #close} may be called by another thread. */
+/**
+ * A {@link TableStore} that uses EclipseLink. A lock admits one caller at a time; only {@link #close} may be called by
+ * another thread.
+ */
 final class JpaStore implements TableStore {
 
     /** The maximum number of local events that a rebuild preserves. */
@@ -34,16 +37,25 @@ final class JpaStore implements TableStore {
 
     @Nullable private Database database;
 
-    /** What is damaged in the database, or null. A damaged database is kept for inspection when it is replaced. */
+    /**
+     * A description of the damage to the database, or null if none is known. A damaged database is kept for inspection
+     * when it is replaced.
+     */
     private @Nullable String damage;
 
-    /** Whether reading the database made no progress: another attempt would not return. */
+    /** True if reading the database made no progress, so another attempt would hang too. */
     private boolean readingHangs;
 
-    /** Whether a write failed and the content of the files is therefore unknown: they are read again before the next one. */
+    /**
+     * True if an operation failed, which leaves the content of the files unknown. The database is reopened and verified
+     * before the next operation.
+     */
     private boolean uncertain;
 
-    /** Local events that were read for a rebuild that failed. The next attempt needs them, because the tables may no longer exist. */
+    /**
+     * The local events that were read for a failed rebuild. The next attempt needs them, because the tables may have
+     * been dropped.
+     */
     private List<Event> savedEvents = List.of();
 
     JpaStore(StoreBackend backend, Duration timeout) {
@@ -196,7 +208,10 @@ final class JpaStore implements TableStore {
         }
     }
 
-    /** Returns the failure for incompatible libraries on the class path, with which the database itself is not damaged. */
+    /**
+     * Returns the exception for incompatible libraries on the class path. The database itself is not damaged in this
+     * case.
+     */
     private static StoreException unfit(Throwable failure) {
         return StoreException.later(
                 "EclipseLink, the JDBC driver and jakarta.persistence-api on the class path are not compatible ("
@@ -229,7 +244,10 @@ final class JpaStore implements TableStore {
         }
     }
 
-    /** Returns the open database. After a failure it is closed and read again, because memory and files may differ. */
+    /**
+     * Returns the open database. After a failure, the database is first reopened and verified, because its state in
+     * memory may differ from its files.
+     */
     private Database present(String what) {
         if (uncertain) {
             release();
@@ -259,7 +277,10 @@ final class JpaStore implements TableStore {
         return StoreException.untilRebuilt("could not " + what + ": " + backend + " is damaged: " + reason);
     }
 
-    /** Opens and verifies the database. Any exception means that it cannot be trusted; {@link BadRow} proves that it is damaged. */
+    /**
+     * Opens and verifies the database. Any exception means that the database cannot be trusted; a {@link BadRow} proves
+     * that it is damaged.
+     */
     private StoreState.Sound openAndVerify() {
         var watch = new ProgressWatchdog(stallTimeout, this::requireOpen);
         var opened = new AtomicReference<@Nullable Database>();
@@ -281,7 +302,10 @@ final class JpaStore implements TableStore {
         }
     }
 
-    /** Returns the local events that can be read, even from a database that could not be opened before. */
+    /**
+     * Returns the local events that are still readable. Tries to open the database again if an earlier attempt has
+     * failed.
+     */
     private List<Event> readLocalEvents() {
         if (readingHangs) {
             log.warn("store={} local events could not be saved: reading the database does not complete", backend);
@@ -332,7 +356,10 @@ final class JpaStore implements TableStore {
         }
     }
 
-    /** Returns the message of a {@link BadRow}, or else of the innermost cause, which the outer exceptions only repeat. */
+    /**
+     * Returns the message of the first {@link BadRow} in the cause chain, or else the message of the root cause. The
+     * outer exceptions only repeat that message.
+     */
     private static String reason(Throwable failure) {
         Throwable cause = failure;
         while (!(cause instanceof BadRow) && cause.getCause() != null) {

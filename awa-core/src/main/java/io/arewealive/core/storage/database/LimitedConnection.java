@@ -13,14 +13,17 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A connection whose requests have time limits. It may belong to a pool of the host application, which gets it back as it was, or not at all. */
+/**
+ * A JDBC connection whose requests have timeouts. The connection may be borrowed from the host application's pool, so
+ * {@link #close} either restores its original settings or evicts it from the pool.
+ */
 public final class LimitedConnection implements AutoCloseable {
     private static final int QUERY_TIMEOUT_SECONDS = 2;
     private static final String QUERY_CANCELED = "57014";
 
     /**
-     * A session may have turned off warnings, or the wait for the disk. These settings end with the transaction, so they do not affect other users of
-     * the connection.
+     * A suffix for PostgreSQL writes that enables warnings and synchronous commit, in case the session has turned them
+     * off. The settings last only for the transaction, so they do not affect other users of the connection.
      */
     private static final String DURABLY = " RETURNING set_config('client_min_messages', 'warning', true),"
             + " CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'local', true) END";
@@ -29,7 +32,10 @@ public final class LimitedConnection implements AutoCloseable {
     private final OptionalInt networkTimeout;
     private boolean restoresAutoCommit;
 
-    /** The query timeout of the application. H2 keeps it for the whole connection, not for one statement. */
+    /**
+     * The application's query timeout, which {@link #close} restores. H2 applies a query timeout to the whole
+     * connection, not to one statement.
+     */
     private OptionalInt queryTimeout = OptionalInt.empty();
 
     private final AtomicInteger steps = new AtomicInteger();
@@ -39,13 +45,20 @@ public final class LimitedConnection implements AutoCloseable {
         this(connection, LoginLimits.RESPONSE_TIMEOUT);
     }
 
-    /** @param responseTimeout the time without a response after which the driver closes the connection */
+    /**
+     * Wraps a connection and sets its network timeout.
+     *
+     * @param responseTimeout how long the driver waits for a response before it closes the connection
+     */
     public LimitedConnection(Connection connection, Duration responseTimeout) {
         this.connection = connection;
         this.networkTimeout = limitResponseTime(connection, Math.toIntExact(responseTimeout.toMillis()));
     }
 
-    /** Sets a network timeout, and returns the former one. Returns nothing if that is short enough, or the driver supports none. */
+    /**
+     * Sets the network timeout and returns the previous timeout. Returns empty and changes nothing if the current
+     * timeout is short enough or the driver does not support network timeouts.
+     */
     private static OptionalInt limitResponseTime(Connection connection, int limit) {
         try {
             // HSQLDB rejects the call with SQL state 0A000, after which HikariCP discards the connection.
@@ -57,7 +70,7 @@ public final class LimitedConnection implements AutoCloseable {
                 }
             }
         } catch (SQLException | RuntimeException | AbstractMethodError e) {
-            // AbstractMethodError: the driver is older than the method
+            // Continue without a network timeout. AbstractMethodError means that the driver predates the method.
         }
         return OptionalInt.empty();
     }
@@ -67,12 +80,14 @@ public final class LimitedConnection implements AutoCloseable {
         return connection;
     }
 
-    /** Returns a number that changes before each request. Thread-safe. */
+    /**
+     * Returns a counter that increases before each request, so that another thread can detect progress. Thread-safe.
+     */
     public int progress() {
         return steps.get();
     }
 
-    /** Makes further statements fail, because their result is no longer expected. Thread-safe. */
+    /** Makes all further statements fail, because the caller has stopped waiting for the result. Thread-safe. */
     public void abandon() {
         isAbandoned = true;
     }
@@ -81,7 +96,7 @@ public final class LimitedConnection implements AutoCloseable {
         return DatabaseProduct.of(connection);
     }
 
-    /** Returns whether the database still answers on this connection. */
+    /** Returns true if the database still responds on this connection. */
     public boolean isValid() {
         try {
             return connection.isValid(QUERY_TIMEOUT_SECONDS);
@@ -90,7 +105,7 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Prepares a statement with a time limit. */
+    /** Prepares a statement with a query timeout. */
     public PreparedStatement prepare(String sql) throws SQLException {
         if (isAbandoned) {
             throw new SQLTimeoutException("the request was abandoned", QUERY_CANCELED);
@@ -108,7 +123,7 @@ public final class LimitedConnection implements AutoCloseable {
         return prepare(isPostgres() ? sql + DURABLY : sql);
     }
 
-    /** Executes a write, and returns whether it has changed one row. */
+    /** Executes a write and returns true if it changed exactly one row. */
     public boolean changesRow(PreparedStatement write) throws SQLException {
         if (!isPostgres()) {
             return write.executeUpdate() == 1;
@@ -124,8 +139,9 @@ public final class LimitedConnection implements AutoCloseable {
     }
 
     /**
-     * If the time limit or an operator cancels the wait for a synchronous standby, PostgreSQL reports success with a warning, although a failover
-     * would lose the write. This method fails instead.
+     * Throws if a warning shows that the synchronous standby has not confirmed a write. When a timeout or an operator
+     * cancels the wait for the standby, PostgreSQL reports success with only a warning, although a failover would lose
+     * the write.
      */
     private static void requireReplicated(@Nullable SQLWarning first) throws SQLException {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
@@ -136,7 +152,11 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** The warning has no SQL state of its own, and its text may be translated. The usual driver reveals its origin. */
+    /**
+     * Returns true if the warning reports a canceled wait for synchronous replication. This warning has no specific SQL
+     * state and its text may be translated, so the method prefers the name of the server routine, which the standard
+     * PostgreSQL driver exposes.
+     */
     private static boolean isOfReplication(SQLWarning warning) {
         try {
             Object details =
@@ -148,7 +168,7 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Turns automatic commits on or off until this object is closed. */
+    /** Sets the auto-commit mode. {@link #close} restores the original mode. */
     public void setAutoCommit(boolean autoCommit) throws SQLException {
         if (connection.getAutoCommit() != autoCommit) {
             connection.setAutoCommit(autoCommit);
@@ -156,7 +176,10 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Lets PostgreSQL end the current transaction, and so release its locks, if this host is lost in the middle of it. */
+    /**
+     * Sets an idle timeout for the current transaction on PostgreSQL, so that the server aborts the transaction and
+     * releases its locks if this host fails in the middle of it.
+     */
     public void limitTransaction() throws SQLException {
         if (!connection.getAutoCommit() && isPostgres()) {
             try (PreparedStatement limit = prepare(
@@ -166,7 +189,7 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Ends the transaction, unless the connection commits automatically. */
+    /** Commits or rolls back the transaction. Does nothing in auto-commit mode. */
     public void endTransaction(boolean commit) throws SQLException {
         if (!connection.getAutoCommit()) {
             if (commit) {
@@ -179,7 +202,10 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Closes the connection without restoring it, which suffices if it belongs to no pool. It sends no request, so another thread may still be waiting for one. */
+    /**
+     * Closes the connection without restoring its settings, which is sufficient for an unpooled connection. This method
+     * sends no request, so it can be called while another thread is still waiting for a response.
+     */
     public void discard() {
         try {
             connection.close();
@@ -188,7 +214,10 @@ public final class LimitedConnection implements AutoCloseable {
         }
     }
 
-    /** Rolls back what is not committed, restores the settings, and closes the connection. If that fails, its pool discards it. */
+    /**
+     * Rolls back uncommitted work, restores the original settings, and closes the connection. If the rollback or the
+     * restore fails, the connection is evicted from its pool.
+     */
     @Override
     public void close() {
         try (Statement statement = connection.createStatement()) {

@@ -13,25 +13,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The store of a node without a database. It keeps only the newest events of each stream, in memory.
+ * The store of a node that has no database. It keeps only the newest events of each stream, in memory.
  *
- * <p>It is empty when opened, so its user starts from the log and its snapshot.
+ * <p>The store is empty when opened, so the node starts from the log and its snapshot.
  */
 public final class NoStore implements TableStore {
 
-    /** The default number of events that are kept of each stream. */
+    /** The default number of events kept per stream. */
     public static final int DEFAULT_CAPACITY = 1_000;
 
     private final int capacity;
     private final Map<EventStream, Deque<Event>> events = new EnumMap<>(EventStream.class);
     private final Map<EventStream, Long> last = new EnumMap<>(EventStream.class);
 
-    /** Keeps {@link #DEFAULT_CAPACITY} events of each stream. */
+    /** Creates a store that keeps {@link #DEFAULT_CAPACITY} events per stream. */
     public NoStore() {
         this(DEFAULT_CAPACITY);
     }
 
-    /** Keeps this many events of each stream, at least 1. */
+    /** Creates a store that keeps {@code capacity} events per stream. The capacity must be at least 1. */
     public NoStore(int capacity) {
         if (capacity < 1) {
             throw new IllegalArgumentException("a store must keep at least 1 event of each stream, not " + capacity);

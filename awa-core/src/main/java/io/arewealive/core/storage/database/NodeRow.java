@@ -45,7 +45,7 @@ class NodeRow {
     @Column(name = "pinned")
     boolean pinned;
 
-    /** The newest change of this row; 0 if it is older than the kept changes. */
+    /** The version of the newest change to this node; 0 if that change is older than the retained changes. */
     @Column(name = "version")
     long version;
 
@@ -72,7 +72,7 @@ class NodeRow {
         crc = checksum(node);
     }
 
-    /** Returns the node, if the row contains what was written. */
+    /** Verifies the checksum of this row and returns its node. Throws {@link BadRow} if the row is corrupt. */
     Node verified() {
         Node node;
         try {
@@ -95,7 +95,7 @@ class NodeRow {
         return node;
     }
 
-    /** Returns all columns. Comparing them also detects a changed text that has the same meaning. */
+    /** Returns all column values. Comparing them also detects altered text that still parses to the same node. */
     private List<Object> columns() {
         return List.of(id, name, host, port, lifetime, votes, witness, claimed, pinned, version, crc);
     }

@@ -18,8 +18,8 @@ import javax.sql.DataSource;
 import org.eclipse.persistence.jpa.PersistenceProvider;
 
 /**
- * The persistence unit, defined in code. Its classes are listed and its root is empty, so that no {@code persistence.xml} or {@code
- * orm.xml} of the host application is read.
+ * The persistence unit, defined in code. It lists its classes explicitly and has an empty root, so that EclipseLink
+ * reads no {@code persistence.xml} or {@code orm.xml} of the host application.
  */
 final class PersistenceUnit implements PersistenceUnitInfo {
 
@@ -46,9 +46,9 @@ final class PersistenceUnit implements PersistenceUnitInfo {
         return PersistenceUnitTransactionType.RESOURCE_LOCAL;
     }
 
+    // The interface has no null annotations, and a resource-local unit has no JTA data source.
     @Override
-    @SuppressWarnings(
-            "NullAway") // the interface has no null annotations; a unit with local transactions has no such source
+    @SuppressWarnings("NullAway")
     public DataSource getJtaDataSource() {
         return null;
     }

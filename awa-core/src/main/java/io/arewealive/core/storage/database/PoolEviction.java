@@ -5,14 +5,18 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes a connection from its pool. Several pools lend a returned connection again without testing it. */
+/**
+ * Evicts a connection from its pool. This is needed because several pools hand out a returned connection again without
+ * validating it.
+ */
 public final class PoolEviction {
 
     /** The packages of the pools that are known to discard an aborted connection. */
     private static final List<String> DISCARD_ABORTED = List.of(
             "com.zaxxer.hikari.", "org.apache.commons.dbcp2.", "org.apache.tomcat.dbcp.", "com.mchange.v2.c3p0.");
 
-    // These two lend an aborted connection again. They are no dependencies of AWA, so they are called by reflection.
+    // Agroal and Tomcat's JDBC pool hand out an aborted connection again. AWA does not depend on them, so it calls
+    // their eviction methods by reflection.
     private static final String OF_AGROAL = "io.agroal.pool.wrapper.ConnectionWrapper";
     private static final String OF_TOMCAT = "org.apache.tomcat.jdbc.pool.PooledConnection";
 
@@ -25,23 +29,24 @@ public final class PoolEviction {
                 || inTomcat(connection).isPresent();
     }
 
-    /** Makes the pool discard a connection when it is closed. */
+    /** Makes the pool discard the connection when the connection is closed. */
     static void evict(Connection connection) {
         try {
             if (isOfAgroal(connection)) {
                 Object handler = connection.getClass().getMethod("getHandler").invoke(connection);
                 handler.getClass().getMethod("setFlushOnly").invoke(handler);
-                return; // Before version 3.2, Agroal permanently loses the slot of an aborted connection.
+                return; // Do not abort: before version 3.2, Agroal permanently loses the slot of an aborted connection.
             }
             Optional<Object> pooled = inTomcat(connection);
             if (pooled.isPresent()) {
                 pooled.get().getClass().getMethod("setDiscarded", boolean.class).invoke(pooled.get(), true);
             }
             connection.abort(Runnable::run);
-            // Some pools notice the end of a connection only when a call fails.
+            // Provoke a failure, because some pools notice a dead connection only when a call fails.
             connection.createStatement().close();
         } catch (SQLException | ReflectiveOperationException | RuntimeException | AbstractMethodError e) {
-            // expected from the last call; otherwise the pool has to find it by its own validation
+            // The last call is expected to fail. If an earlier call failed, the pool's own validation has to detect the
+            // broken connection.
         }
     }
 
@@ -55,7 +60,7 @@ public final class PoolEviction {
                 Class<?> type = Class.forName(OF_TOMCAT, false, known.getClassLoader());
                 return Optional.<Object>ofNullable(connection.unwrap(type)).filter(type::isInstance);
             } catch (ClassNotFoundException | LinkageError e) {
-                // the other class loader may have it
+                // try the next class loader
             } catch (SQLException | RuntimeException e) {
                 return Optional.empty();
             }

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs a task on a thread of its own, and stops waiting for it when it makes no progress for too long, because damaged files can cause an
- * endless loop.
+ * Runs a task on a separate thread, and abandons the task if it makes no progress for too long. This is needed because
+ * damaged database files can cause an endless loop.
  *
- * <p>The next heartbeat of an abandoned task throws, so that it ends if it can.
+ * <p>The next heartbeat of an abandoned task throws, so that the task terminates if it can.
  */
 final class ProgressWatchdog {
 
@@ -26,14 +26,14 @@ final class ProgressWatchdog {
      * Creates a watchdog.
      *
      * @param timeout how long the task may run without a heartbeat
-     * @param onHeartbeat called at each heartbeat; may end the task by throwing
+     * @param onHeartbeat called at each heartbeat; may abort the task by throwing
      */
     ProgressWatchdog(Duration timeout, Runnable onHeartbeat) {
         this.stallTimeout = timeout;
         this.onHeartbeat = onHeartbeat;
     }
 
-    /** Called by the task to show that it makes progress. */
+    /** Called by the task to signal progress. */
     void heartbeat() {
         heartbeats.incrementAndGet();
         onHeartbeat.run();
@@ -48,10 +48,10 @@ final class ProgressWatchdog {
     }
 
     /**
-     * Runs a task and waits for it.
+     * Runs a task and waits for its result.
      *
-     * @throws RuntimeException the exception of the task, or one with it as the cause; a {@link StoreException} if the task made no
-     *     progress
+     * @throws RuntimeException the task's exception, wrapped unless it is a {@code RuntimeException}; or a
+     *     {@link StoreException} if the task made no progress
      */
     <T> T run(Callable<T> work) {
         var task = new FutureTask<>(work);

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.eclipse.parsson.JsonProviderImpl;
 
-/** The JSON text in {@code nodes_changes.data} and {@code events.details}. Equal values have the same text. */
+/**
+ * Converts the JSON text in {@code nodes_changes.data} and {@code events.details}. Equal values always produce the same
+ * text.
+ */
 final class RowJson {
 
     private static final JsonProvider JSON = new JsonProviderImpl();

@@ -8,16 +8,16 @@ import io.arewealive.node.ChangeHash;
 /**
  * The totals over all tables, stored in the only row of {@code state}.
  *
- * @param lastApplied the log index to which the rows correspond
- * @param version the version of the node table, which is that of the newest change
+ * @param lastApplied the index of the last log entry that the rows reflect
+ * @param version the version of the node table, which equals the version of the newest change
  * @param hash the hash of the change list at that version
  * @param floor changes up to and including this version may be deleted
- * @param first the oldest change that still exists; {@code version + 1} if there is none
- * @param nodes rows of {@code nodes}
- * @param cluster rows of {@code events} in the stream of the cluster
- * @param lastCluster the newest number in the stream of the cluster
- * @param local rows of {@code events} in the stream of this node
- * @param lastLocal the newest number in the stream of this node
+ * @param first the version of the oldest stored change; {@code version + 1} if there is none
+ * @param nodes the row count and checksum of {@code nodes}
+ * @param cluster the row count and checksum of the cluster events
+ * @param lastCluster the number of the newest cluster event
+ * @param local the row count and checksum of this node's local events
+ * @param lastLocal the number of the newest local event
  */
 record RowTotals(
         long lastApplied,
@@ -34,19 +34,19 @@ record RowTotals(
     static final RowTotals EMPTY = new RowTotals(
             0, 0, ChangeHash.EMPTY, 0, 1, TableChecksum.NONE, TableChecksum.NONE, 0, TableChecksum.NONE, 0);
 
-    /** Returns these totals with other values for the log and the node table. */
+    /** Returns a copy with the given log index and the given version, hash and checksum of the node table. */
     RowTotals at(long newLastApplied, long newVersion, ChangeHash newHash, TableChecksum newNodes) {
         return new RowTotals(
                 newLastApplied, newVersion, newHash, floor, first, newNodes, cluster, lastCluster, local, lastLocal);
     }
 
-    /** Returns these totals with other values for the oldest changes. */
+    /** Returns a copy with the given {@code floor} and {@code first}. */
     RowTotals trimmed(long newFloor, long newFirst) {
         return new RowTotals(
                 lastApplied, version, hash, newFloor, newFirst, nodes, cluster, lastCluster, local, lastLocal);
     }
 
-    /** Returns these totals with other values for one event stream. */
+    /** Returns a copy with the given checksum and newest event number for one stream. */
     RowTotals with(EventStream stream, TableChecksum tableChecksum, long last) {
         return switch (stream) {
             case CLUSTER ->

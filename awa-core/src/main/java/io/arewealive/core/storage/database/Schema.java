@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The tables. Text columns are wide on purpose: a text that does not fit would stop the store permanently, and all texts were limited when
- * they were received.
+ * Defines, creates and drops the tables of the store. The text columns are deliberately wide, because a value that does
+ * not fit would stop the store permanently. The length of every text was already limited when it was received.
  *
  * @param prefix the prefix of all table names; empty in a database that only this node uses
  * @param create {@code CREATE CACHED TABLE} if rows must not be kept on the heap, otherwise {@code CREATE TABLE}
@@ -18,10 +18,10 @@ record Schema(String prefix, String create, SqlDialect dialect) {
 
     private static final List<String> TABLES = List.of("nodes", "nodes_changes", "events", "state");
 
-    /** The class of SQL states that includes an unknown table. */
+    /** The SQL state class for syntax errors and access rule violations, which includes a missing table. */
     static final String SYNTAX_OR_NAME = "42";
 
-    /** The class of SQL states of a violated constraint, such as a primary key. */
+    /** The SQL state class for constraint violations, such as a duplicate primary key. */
     static final String CONSTRAINT = "23";
 
     private static final String NODES = """

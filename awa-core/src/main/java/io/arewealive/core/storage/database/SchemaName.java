@@ -9,15 +9,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A schema that exists, spelled as the database stores it.
+ * The name of an existing schema, spelled as the database stores it.
  *
- * @param isCatalog whether JDBC calls it a catalog, as with MySQL and MariaDB
- * @param quote the text that encloses an identifier
+ * @param isCatalog true if JDBC calls the schema a catalog, as with MySQL and MariaDB
+ * @param quote the database's identifier quote string
  */
 public record SchemaName(String name, boolean isCatalog, String quote) {
     private static final int MAX_LISTED = 4;
 
-    /** Finds the schema with exactly this name, or else the only one whose name differs in case. */
+    /**
+     * Finds a schema by name. An exact match is preferred; a case-insensitive match is accepted if it is the only one.
+     */
     public static Optional<SchemaName> find(LimitedConnection connection, String wanted) throws SQLException {
         DatabaseMetaData metadata = connection.jdbc().getMetaData();
         boolean isCatalog = usesCatalogs(metadata);
@@ -37,7 +39,10 @@ public record SchemaName(String name, boolean isCatalog, String quote) {
                 name, isCatalog, metadata.getIdentifierQuoteString().strip()));
     }
 
-    /** Returns the names of up to four schemas with this table, except the connection's default schema. Unreadable metadata counts as none. */
+    /**
+     * Returns the names of up to four schemas that contain this table, excluding the connection's default schema.
+     * Errors in reading the metadata are ignored.
+     */
     public static List<String> othersWith(LimitedConnection connection, String table) {
         List<String> names = new ArrayList<>();
         try {
@@ -56,7 +61,7 @@ public record SchemaName(String name, boolean isCatalog, String quote) {
                 }
             }
         } catch (SQLException | RuntimeException | AbstractMethodError e) {
-            // The names only improve an error message.
+            // Ignored, because the names only improve an error message.
         }
         return names;
     }

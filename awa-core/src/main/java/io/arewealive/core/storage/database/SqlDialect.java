@@ -25,7 +25,7 @@ enum SqlDialect {
         }
     },
 
-    /** MariaDB and MySQL have no type for a time with its offset, so the column holds the time in UTC. */
+    /** MariaDB and MySQL. They have no timestamp type with a time zone offset, so their columns hold UTC. */
     MYSQL {
         @Override
         String createTable(String sql) {
@@ -45,15 +45,15 @@ enum SqlDialect {
         return product.contains("mysql") || product.contains("mariadb") ? MYSQL : STANDARD;
     }
 
-    /** Translates a statement that creates a table. */
+    /** Translates a {@code CREATE TABLE} statement into this dialect. */
     abstract String createTable(String sql);
 
     /** Sets a parameter of a statement so that the column holds exactly this time. */
     abstract void setTime(PreparedStatement statement, int index, Timestamp time) throws SQLException;
 
     /**
-     * Returns a calendar in UTC, for drivers that would otherwise convert times to the zone of this process. A new one for each call,
-     * because drivers modify it.
+     * Returns a UTC calendar, for drivers that would otherwise convert times to this process's time zone. Each call
+     * creates a new calendar, because drivers modify it.
      */
     static Calendar utc() {
         return Calendar.getInstance(TimeZone.getTimeZone(ZoneOffset.UTC), Locale.ROOT);

@@ -6,12 +6,15 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The only row of {@code state}. It is written last when a database is filled, so an incomplete database has none. */
+/**
+ * The only row of {@code state}. It is written last when a database is filled, so an incomplete database has no state
+ * row.
+ */
 @Entity(name = "StateRow")
 @Table(name = "state")
 class StateRow {
 
-    /** The key of the row. */
+    /** The primary key of the only row. */
     static final int ONLY = 1;
 
     private static final int FORMAT = 1;
@@ -88,7 +91,9 @@ class StateRow {
         crc = totals.checksum(format);
     }
 
-    /** Returns the totals, if the row contains what was written. */
+    /**
+     * Verifies the format and checksum of this row and returns its totals. Throws {@link BadRow} if either is wrong.
+     */
     RowTotals verified() {
         if (format != FORMAT) {
             throw new BadRow("the database has format " + format + ", but this version reads format " + FORMAT);

@@ -12,27 +12,31 @@ interface StoreBackend {
     Database createNew() throws SQLException;
 
     /**
-     * Replaces the current database, which is already closed, by the filled one and opens it.
+     * Replaces the current database, which must already be closed, with the filled database, and returns the
+     * replacement, open for use.
      *
      * @param filled the result of {@link #createNew}
      * @param keep whether the current database is damaged and should be kept for inspection
      */
     Database replaceWith(Database filled, boolean keep) throws SQLException;
 
-    /** Called after each successful transaction except those of {@link #deleted}. Limits how much a start would have to replay. */
+    /**
+     * Called after each successful transaction, except the event deletions that {@link #deleted} reports. Lets the
+     * backend limit how much the next startup has to replay.
+     */
     default void written(Database database) throws SQLException {}
 
     /**
-     * Called after old events were deleted. Shrinks files that are mostly empty.
+     * Called after old events were deleted. Lets the backend shrink files that are mostly empty.
      *
-     * @param left how many events remain
+     * @param left the number of remaining events
      */
     default void deleted(Database database, long events, long left) throws SQLException {}
 
     /** Closes a database cleanly. */
     void close(Database database);
 
-    /** Releases a database that may no longer respond, without writing to it. */
+    /** Releases a database that may be unresponsive, without writing to it. */
     void abandon(Database database);
 
     /** Returns a description for messages. */

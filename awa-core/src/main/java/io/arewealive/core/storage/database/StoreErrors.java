@@ -6,10 +6,10 @@ import org.hsqldb.lib.SimpleLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records errors that HSQLDB only logs.
+ * Records the errors that HSQLDB logs without throwing an exception.
  *
- * <p>One of them is a log file that cannot be written or synced: HSQLDB reports the commit as successful, but its data is missing after the
- * next start.
+ * <p>For example, if the transaction log cannot be written or synced, HSQLDB reports the commit as successful, but the
+ * data is missing after the next startup.
  */
 final class StoreErrors extends SimpleLog {
 

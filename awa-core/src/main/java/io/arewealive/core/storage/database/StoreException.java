@@ -3,9 +3,10 @@ package io.arewealive.core.storage.database;
 import java.io.Serial;
 
 /**
- * An operation of the database failed. Nothing of the batch was written, and the same write can be repeated safely.
+ * Thrown if a database operation fails. A batch is written completely or not at all, and the same write can be repeated
+ * safely.
  *
- * <p>If {@link #wantsRebuild} is true, a retry fails again: only {@link TableStore#rebuild} helps.
+ * <p>If {@link #wantsRebuild} is true, a retry fails again, and only {@link TableStore#rebuild} helps.
  */
 public final class StoreException extends RuntimeException {
 
@@ -25,12 +26,12 @@ public final class StoreException extends RuntimeException {
         this.rebuild = rebuild;
     }
 
-    /** Returns a failure after which the same call may succeed later. */
+    /** Returns an exception for a failure after which the same call may succeed later. */
     static StoreException later(String message) {
         return new StoreException(message, false);
     }
 
-    /** Returns a failure that only a rebuild resolves. */
+    /** Returns an exception for a failure that only a rebuild resolves. */
     static StoreException untilRebuilt(String message) {
         return new StoreException(message, true);
     }

@@ -11,8 +11,8 @@ import javax.sql.DataSource;
 public sealed interface StorePlace {
 
     /**
-     * In files under {@code data/db}. The process that opens them must hold the lock of the data directory, because the database has no
-     * lock of its own.
+     * A database in files under {@code data/db}. The process that opens the files must hold the data directory lock,
+     * because the database has no lock file.
      *
      * @param data the data directory of the node
      */
@@ -27,14 +27,15 @@ public sealed interface StorePlace {
         }
     }
 
-    /** In memory; deleted when the store is closed. */
+    /** An in-memory database, which is deleted when the store is closed. */
     record Memory() implements StorePlace {}
 
     /**
-     * In tables of the host application's database ({@link TableSlots}), which is never shut down.
+     * A set of tables in the host application's database; see {@link TableSlots}. AWA never shuts that database down.
      *
      * @param source provides the connections, which are returned after each transaction
-     * @param prefix the prefix of all table names: a lower-case letter and up to 23 lower-case letters, digits or {@code _}
+     * @param prefix the prefix of all table names: a lower-case letter and up to 23 lower-case letters, digits or
+     *     {@code _}
      * @param node the id of the node, which identifies its tables
      * @param clock the wall clock
      */

@@ -3,11 +3,11 @@ package io.arewealive.core.storage.database;
 /**
  * The number of rows in a table and the sum of their checksums.
  *
- * <p>It is updated in the same transaction as the rows. It detects rows that are missing, duplicated or older versions of themselves, which
- * the checksum of a single row cannot.
+ * <p>Both values are updated in the same transaction as the rows. They reveal missing, duplicated and stale rows, which
+ * the checksum of a single row cannot detect.
  *
  * @param count the number of rows
- * @param sum of their checksums as unsigned numbers
+ * @param sum the sum of the row checksums, taken as unsigned numbers
  */
 record TableChecksum(long count, long sum) {
 

@@ -8,22 +8,31 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** A query on a table that is created on first use, by whichever node is first. */
+/** A query on a table that is created on first use, by whichever node needs it first. */
 @FunctionalInterface
 public interface TableQuery<T> {
 
-    /** The beginnings of the SQL states of a missing table; the second is that of SQL Server. */
+    /** The prefixes of the SQL states for a missing table. The second prefix is specific to SQL Server. */
     List<String> MISSING = List.of(Schema.SYNTAX_OR_NAME, "S0002");
 
-    /** A pooler has passed a prepared statement to a session of PostgreSQL that has one of that name. */
+    /**
+     * The SQL state that PostgreSQL reports when a pooler routes a prepared statement to a session that already has a
+     * statement of that name.
+     */
     String DUPLICATE_STATEMENT = "42P05";
 
-    /** The same with a session that lacks the statement. */
+    /**
+     * The SQL state that PostgreSQL reports when a pooler routes a prepared statement to a session that has not
+     * prepared it.
+     */
     String UNKNOWN_STATEMENT = "26000";
 
     String ACCESS_DENIED = "42501";
 
-    /** Finds a table on the search path of PostgreSQL that the user may not read. Without the right to its schema, it seems to be missing. */
+    /**
+     * Finds a table on the PostgreSQL search path that the user may not read. Without the USAGE privilege on its
+     * schema, such a table appears to be missing.
+     */
     String DENIED_TABLE = """
             SELECT n.nspname FROM pg_class t JOIN pg_namespace n ON n.oid = t.relnamespace WHERE t.relname = ?
             AND n.nspname = ANY (string_to_array(translate(current_setting('search_path'), '" ', ''), ','))
@@ -33,9 +42,10 @@ public interface TableQuery<T> {
     T run() throws SQLException;
 
     /**
-     * Runs the query, and creates its table first if it is missing.
+     * Runs the query. If the table is missing, creates the table and runs the query again.
      *
-     * @throws SQLException if the query fails; if the table can neither be read nor created, with both reasons
+     * @throws SQLException if the query fails; the message gives both reasons if the table can be neither read nor
+     *     created
      */
     default T runOrCreate(Connection connection, String createTable) throws SQLException {
         try {
@@ -65,7 +75,10 @@ public interface TableQuery<T> {
         return run();
     }
 
-    /** A new table in the user's own schema would hide the existing one, and so start a second cluster. */
+    /**
+     * Throws if the table exists on the search path but the user may not read it. Creating a new table in the user's
+     * own schema would hide the existing table and start a second cluster.
+     */
     private static void requireNotDenied(Connection connection, String table) throws SQLException {
         String schema;
         try (PreparedStatement select = connection.prepareStatement(DENIED_TABLE)) {
@@ -81,7 +94,7 @@ public interface TableQuery<T> {
             if (!mayBeMissing(e)) {
                 throw e;
             }
-            return; // the catalog need not be readable
+            return; // the system catalog may be unreadable
         }
         throw new SQLException(
                 "permission denied for " + schema + "." + table
@@ -89,14 +102,20 @@ public interface TableQuery<T> {
                 ACCESS_DENIED);
     }
 
-    /** Returns whether an error can mean that the table is missing. SQLite has no SQL states. */
+    /**
+     * Returns true if the error may mean that the table is missing. This includes every error without an SQL state,
+     * because SQLite reports no SQL states.
+     */
     static boolean mayBeMissing(SQLException e) {
         return e.getSQLState() == null
                 || (!DUPLICATE_STATEMENT.equals(e.getSQLState())
                         && MISSING.stream().anyMatch(state -> Schema.isOfClass(e, state)));
     }
 
-    /** Databases report a missing table and missing rights with the same class of SQL states, so the remedy names both. */
+    /**
+     * Returns the exception for a table that can be neither read nor created. The remedy covers both a missing table
+     * and missing privileges, because databases report them with the same SQL state class.
+     */
     private static SQLException neitherReadNorCreated(SQLException reading, SQLException creating) {
         var failure = new SQLException(
                 "it can neither be read (" + FailureText.firstLine(reading) + ") nor created ("
@@ -119,7 +138,10 @@ public interface TableQuery<T> {
         }
     }
 
-    /** Adds the remedy to a failure that a pooler has caused, because the text of PostgreSQL does not mention the pooler. */
+    /**
+     * Adds the remedy to an error that a connection pooler has caused, because PostgreSQL's message does not mention
+     * the pooler. Returns other errors unchanged.
+     */
     static SQLException explained(SQLException e) {
         return DUPLICATE_STATEMENT.equals(e.getSQLState()) || UNKNOWN_STATEMENT.equals(e.getSQLState())
                 ? new SQLException(

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Assigns a set of tables to each node that uses the same database of a host application.
+ * Assigns a separate set of tables to each node that shares a host application's database.
  *
- * <p>The table {@code awa_stores} lists the sets with the node that uses each. The first set has the plain names ({@code awa_nodes}), the others a
- * number ({@code awa_2_nodes}). A set that no node has used for a week is reused: instances that come with a new identity after each release would
- * fill the database otherwise.
+ * <p>The table {@code awa_stores} records which node uses each set. The first set has plain names ({@code awa_nodes}),
+ * and the other sets are numbered ({@code awa_2_nodes}). A set that has been unused for a week is reassigned.
+ * Otherwise, instances that get a new identity with each release would fill the database.
  */
 final class TableSlots {
 
@@ -35,7 +35,7 @@ final class TableSlots {
 
     private record Slot(int number, String node, long seenSecond) {}
 
-    /** Returns what the names of this node's tables begin with. */
+    /** Claims a set of tables for this node and returns the prefix of their names. */
     String claim(Connection connection) throws SQLException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Integer> mine = tryClaim(connection);
@@ -47,7 +47,7 @@ final class TableSlots {
         throw new SQLException("other nodes keep changing " + table + ", so no tables could be claimed");
     }
 
-    /** Returns the number of the claimed set; empty if another node was faster. */
+    /** Tries once to claim a set, and returns its number; empty if another node claimed the set first. */
     private Optional<Integer> tryClaim(Connection connection) throws SQLException {
         TableQuery<List<Slot>> query = () -> select(connection);
         List<Slot> slots = query.runOrCreate(
@@ -100,9 +100,9 @@ final class TableSlots {
     }
 
     /**
-     * Records from time to time that this node uses its set.
+     * Records that this node still uses its set of tables. Writes to the database at most once an hour.
      *
-     * @throws SQLException if another node has taken the set over
+     * @throws SQLException if another node has taken over the set
      */
     void renew() throws SQLException {
         Instant now = place.clock().get();

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the store that the configured place and the class path allow. No JPA classes are loaded before both are known. */
+/**
+ * Creates a store according to the configured {@link StorePlace} and the libraries on the class path. No JPA class is
+ * loaded before both have been checked.
+ */
 public final class TableStores {
 
     /** How long an inspection may make no progress before the database is considered damaged. */

@@ -2,7 +2,7 @@ package io.arewealive.core.storage.database;
 
 import java.io.Serial;
 
-/** The database of the host application cannot be used, although nothing in it is damaged. */
+/** Thrown if the host application's database cannot be used, although its content is not damaged. */
 final class UnfitDatabaseException extends RuntimeException {
 
     @Serial

@@ -10,20 +10,27 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The primary key of a table. A restore of PostgreSQL adds it only after the rows, and fails if AWA has inserted the same keys by then.
+ * Checks that a table has its primary key. A PostgreSQL restore adds the key only after it has loaded the rows, and
+ * fails if AWA has inserted duplicate keys in the meantime.
  *
- * @param columns its columns. Any unique index with the last one suffices
+ * @param columns the key columns; any unique index that includes the last column is accepted
  */
 public record UniqueKey(TableName table, List<String> columns) {
     private static final String UNDEFINED_TABLE = "42P01";
 
-    /** Unlike the metadata of JDBC, this follows the search path. */
+    /**
+     * Returns a row if a PostgreSQL table has no unique index that includes the given column. Unlike the JDBC metadata,
+     * this query follows the search path.
+     */
     private static final String IN_POSTGRESQL = """
             SELECT 1 FROM pg_class t WHERE t.oid = CAST(CAST(? AS text) AS regclass) AND t.relkind = 'r' AND NOT EXISTS (
             SELECT 1 FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
             WHERE i.indrelid = t.oid AND i.indisunique AND i.indisvalid AND a.attname = ?)""";
 
-    /** Fails if the key is known to be missing. Metadata that cannot be read, or that describes no table, proves nothing. */
+    /**
+     * Throws if the key is known to be missing. The check passes if the metadata is unreadable or does not list the
+     * table, because that proves nothing.
+     */
     public void require(LimitedConnection connection) throws SQLException {
         if (isMissing(connection)) {
             throw new UnsafeTableException(
@@ -35,7 +42,7 @@ public record UniqueKey(TableName table, List<String> columns) {
     }
 
     /**
-     * Returns the remedy that ends with the SQL to add the key.
+     * Returns the remedy for a missing key. The text ends with the SQL that adds the key.
      *
      * @param deletions statements that have to run first
      */
@@ -62,7 +69,8 @@ public record UniqueKey(TableName table, List<String> columns) {
             }
         } catch (SQLException | RuntimeException | AbstractMethodError e) {
             if (e instanceof SQLException failure && UNDEFINED_TABLE.equals(failure.getSQLState())) {
-                throw failure; // the next statement might find the table that a restore has just created
+                // Do not let the check pass: the next statement might find a table that a restore has just created.
+                throw failure;
             }
             connection.endTransaction(false);
             return false;
@@ -90,7 +98,10 @@ public record UniqueKey(TableName table, List<String> columns) {
                         name);
     }
 
-    /** Called for each query, so that each has the whole time limit. */
+    /**
+     * Returns the metadata and signals progress on the connection. Called once per metadata query, so that each query
+     * gets the full timeout.
+     */
     private static DatabaseMetaData metadata(LimitedConnection connection) throws SQLException {
         return connection.jdbc().getMetaData();
     }

@@ -5,11 +5,11 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.sql.SQLException;
 
-/** A table can be read, but using it could lose data. */
+/** Thrown if a table is readable, but using it could lose data. */
 public final class UnsafeTableException extends SQLException {
     private static final long serialVersionUID = 1;
 
-    /** An SQL state that does not suggest a missing table. */
+    /** An SQL state that callers do not mistake for a missing table. */
     private static final String DATA_ERROR = "22000";
 
     private final ProblemCode code;

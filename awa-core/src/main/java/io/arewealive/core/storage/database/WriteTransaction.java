@@ -12,10 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes rows within one transaction. The totals are updated with each row, and written to the state row at the end. */
+/**
+ * Writes rows within one transaction. The totals are updated with each row, and {@link #finish} writes them to the
+ * state row.
+ */
 final class WriteTransaction {
 
-    /** The maximum number of old changes that one transaction deletes, so that it does not take long. */
+    /** The maximum number of old changes that one transaction deletes. The limit keeps transactions short. */
     static final int MAX_TRIMMED_CHANGES = 5_000;
 
     private final EntityManager manager;
@@ -36,7 +39,10 @@ final class WriteTransaction {
         return row.verified();
     }
 
-    /** Applies the part of a batch that the database does not contain yet. Fails if it does not follow the content of the database. */
+    /**
+     * Applies the part of a batch that the database does not contain yet. Throws if the batch does not continue from
+     * the database's current version and hash.
+     */
     void apply(StoreBatch batch) {
         int known = 0;
         while (known < batch.changes().size() && batch.changes().get(known).version() <= totals.version()) {
@@ -79,7 +85,7 @@ final class WriteTransaction {
         });
     }
 
-    /** Appends a change to the change list, without updating its node. */
+    /** Appends a change to the change list, without updating the node's row. */
     void append(NodeChange change) {
         Bytes encoded = ChangeCodec.encode(change);
         if (change.version() != totals.version() + 1 || !change.previousHash().equals(totals.hash())) {
@@ -120,7 +126,7 @@ final class WriteTransaction {
         }
     }
 
-    /** Inserts the events that are newer than the newest one of their stream. */
+    /** Inserts the events that are newer than the newest stored event of their stream. */
     void events(List<Event> events) {
         for (Event event : events) {
             if (event.number() > totals.last(event.stream())) {
@@ -132,7 +138,7 @@ final class WriteTransaction {
         }
     }
 
-    /** Deletes the oldest events of a stream, which the caller has read. */
+    /** Deletes the given rows, which the caller has read and which must be the oldest events of one stream. */
     void deleteEvents(List<EventRow> oldest) {
         EventRow newest = oldest.get(oldest.size() - 1);
         int gone = manager.createQuery("delete from EventRow e where e.stream = :stream and e.number <= :upTo")
@@ -151,7 +157,7 @@ final class WriteTransaction {
         totals = totals.with(stream, checksum, totals.last(stream));
     }
 
-    /** Records the floor and deletes a portion of the changes up to it. */
+    /** Records the floor, and deletes at most {@link #MAX_TRIMMED_CHANGES} changes at or below the floor. */
     private void trim(long floor) {
         long upTo = Math.min(floor, totals.first() + MAX_TRIMMED_CHANGES - 1);
         if (upTo >= totals.first()) {

@@ -46,7 +46,7 @@ final class ConfiguredSchema {
                         DiscoveryTable.DATA_ERROR));
         var table = new TableName(Optional.of(schema), DEFAULT_TABLE.name());
         Optional<String> elsewhere = hasRows(connection, table) ? Optional.empty() : findRows(connection);
-        // Two names may denote one table, into which another instance is just inserting. The second check finds its
+        // Check again: both names may refer to the same table, and another instance may have just inserted its first
         // rows.
         if (elsewhere.isPresent() && !hasRows(connection, table)) {
             throw new SQLException(
@@ -60,7 +60,10 @@ final class ConfiguredSchema {
         return table;
     }
 
-    /** Returns the description of a schema whose table has rows of this cluster. */
+    /**
+     * Searches the default schema and other schemas for a discovery table with rows of this cluster, and returns a
+     * description of the first such schema.
+     */
     private Optional<String> findRows(LimitedConnection connection) throws SQLException {
         if (hasRows(connection, DEFAULT_TABLE)) {
             return Optional.of("the default schema");
@@ -90,7 +93,10 @@ final class ConfiguredSchema {
         }
     }
 
-    /** Other databases report missing privileges in the same class of SQL states as a missing table. */
+    /**
+     * Returns true for H2's "not enough rights" error. H2 needs this special case because other databases report
+     * missing privileges in the same SQL state class as a missing table.
+     */
     private static boolean isDeniedByH2(SQLException e) {
         return "90096".equals(e.getSQLState());
     }

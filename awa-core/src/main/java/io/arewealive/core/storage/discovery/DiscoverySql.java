@@ -10,27 +10,31 @@ record DiscoverySql(DatabaseProduct product, TableName table) {
             "SELECT CAST(? AS VARCHAR(128)), CAST(? AS VARCHAR(64)), CAST(? AS NUMERIC(18)), CAST(? AS VARCHAR(4000)) FROM dual";
 
     /**
-     * Returns the statement with which a node creates the table. With room for one more row in each page, PostgreSQL keeps the head of the log in its
-     * page, and logs only what has changed.
+     * Returns the statement with which a node creates the table. On PostgreSQL, the fill factor leaves room for one
+     * more row in each page. An update of the log's head row then stays in the same page, and PostgreSQL writes only
+     * the changed part to its WAL.
      */
     String createTable() {
         return "CREATE TABLE " + definition()
                 + switch (product) {
                     case POSTGRESQL -> " WITH (fillfactor = 70)";
                     case OTHER ->
-                        " /*! ENGINE=InnoDB */"; // the default engine of MySQL or MariaDB may lack transactions
+                        " /*! ENGINE=InnoDB */"; // The default engine of MySQL or MariaDB may not support transactions.
                     case ORACLE, SQL_SERVER -> "";
                 };
     }
 
-    /** SQL Server has no {@code IF NOT EXISTS}, and Oracle only in recent versions. */
+    /**
+     * Returns the {@code CREATE TABLE} statement that error messages show to operators. It uses {@code IF NOT EXISTS}
+     * except on SQL Server, which lacks that clause, and on Oracle, which has it only in recent versions.
+     */
     String createTableForOperators() {
         return product == DatabaseProduct.SQL_SERVER || product == DatabaseProduct.ORACLE
                 ? createTable()
                 : "CREATE TABLE IF NOT EXISTS " + definition();
     }
 
-    /** Returns how an operator makes an existing table observe the case of names. */
+    /** Returns instructions with which an operator can make the cluster names in an existing table case-sensitive. */
     String separateNames() {
         return switch (product) {
             case SQL_SERVER ->
@@ -43,7 +47,10 @@ record DiscoverySql(DatabaseProduct product, TableName table) {
         };
     }
 
-    /** Returns one statement, so that all rows are inserted or none. Before version 23, Oracle accepts only one row of values. */
+    /**
+     * Returns a single {@code INSERT} statement for several rows, so that they are inserted atomically. Oracle needs
+     * {@code UNION ALL}, because before version 23 it accepts only one row in {@code VALUES}.
+     */
     String insert(int rows) {
         return "INSERT INTO " + table.sql() + " (cluster_name, entry_key, revision, content) "
                 + (product == DatabaseProduct.ORACLE
@@ -56,7 +63,10 @@ record DiscoverySql(DatabaseProduct product, TableName table) {
                 + " content VARCHAR(4000) NOT NULL, PRIMARY KEY (cluster_name, entry_key))";
     }
 
-    /** SQL Server, MySQL and MariaDB ignore case by default. Only the latter two read the comment. */
+    /**
+     * Returns the definition of the case-sensitive column {@code cluster_name}. SQL Server, MySQL and MariaDB ignore
+     * case by default. Only MySQL and MariaDB execute the collation inside the SQL comment.
+     */
     private String nameColumn() {
         String collation = switch (product) {
             case SQL_SERVER -> " COLLATE Latin1_General_BIN2";

@@ -27,9 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-/**
- * The rows of one cluster in the table {@code awa_discovery}. Thread-safe.
- */
+/** Reads and writes one cluster's rows in the table {@code awa_discovery}. Thread-safe. */
 public final class DiscoveryTable {
 
     // In these statements, %s stands for the name of the table.
@@ -44,10 +42,10 @@ public final class DiscoveryTable {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int MAX_ROWS = 20_000;
 
-    /** An SQL state that does not suggest a missing table. */
+    /** An SQL state that callers do not mistake for a missing table. */
     static final String DATA_ERROR = "22000";
 
-    /** The SQL state of the refusal to use a schema in which a second cluster would form. */
+    /** The SQL state with which AWA refuses a schema because using it would start a second cluster. */
     public static final String SECOND_CLUSTER = "22AWA";
 
     private final Connections database;
@@ -59,19 +57,26 @@ public final class DiscoveryTable {
     private final AtomicBoolean wasPresent = new AtomicBoolean();
     private final TableLocation location = new TableLocation();
 
-    /** Creates a table that borrows a connection for each call. */
+    /** Creates an instance that borrows a connection for each call. */
     public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
         this(Connections.borrowedFrom(database), cluster, createsTable);
     }
 
-    /** @param createsTable whether the table is created if it is missing */
+    /**
+     * Creates an instance that uses the default schema.
+     *
+     * @param createsTable whether to create the table if it is missing
+     */
     public DiscoveryTable(Connections database, String cluster, boolean createsTable) {
         this(database, cluster, createsTable, Optional.empty(), Optional.empty());
     }
 
     /**
+     * Creates an instance.
+     *
      * @param schema the schema of the table; empty for the default schema of the connections
-     * @param others is updated after changes, on their connection
+     * @param others detects clusters with the same name; updated after each call that submits changes, on the same
+     *     connection
      */
     public DiscoveryTable(
             Connections database,
@@ -92,7 +97,10 @@ public final class DiscoveryTable {
         return change(List.of()).rows();
     }
 
-    /** Returns whether the database runs inside this process, so that other hosts cannot use it. False until the table has been read. */
+    /**
+     * Returns true if the database runs inside this process, which means that other hosts cannot use it. Returns false
+     * until the table has been read.
+     */
     public boolean isInProcess() {
         return location.isInProcess();
     }
@@ -102,7 +110,10 @@ public final class DiscoveryTable {
         return use(connection -> connection.jdbc().isReadOnly());
     }
 
-    /** Returns all rows, after a write that is rolled back because its second change matches no row. */
+    /**
+     * Returns all rows, and verifies with a test write that the table is writable. The test write is rolled back
+     * because its second change matches no row.
+     */
     public List<DiscoveryRow> listIfWritable() throws SQLException {
         List<DiscoveryRow> rows = list();
         change(List.of(
@@ -116,7 +127,10 @@ public final class DiscoveryTable {
         return DiscoveryRow.find(list(), key);
     }
 
-    /** Returns a row, and inserts it with revision 1 if it is missing. Concurrent callers receive the same row. */
+    /**
+     * Returns the row with this key, first inserting it with revision 1 if it is missing. Concurrent callers receive
+     * the same row.
+     */
     public DiscoveryRow findOrInsert(String key, Supplier<String> content) throws SQLException {
         Optional<DiscoveryRow> found = find(key);
         if (found.isEmpty()) {
@@ -126,11 +140,12 @@ public final class DiscoveryTable {
         return found.orElseThrow(() -> new SQLException("no row could be inserted into the table awa_discovery"));
     }
 
-    /** Makes all changes or none, and then reads all rows. */
+    /** Applies the changes atomically, and then reads all rows. */
     public DiscoveryAnswer.Listed change(List<RowChange> changes) throws SQLException {
         return use(connection -> {
             if (changes.isEmpty()) {
-                List<DiscoveryRow> rows = list(connection); // creates the table, and reports duplicates first
+                // List first, to create a missing table and to report duplicates before a missing key.
+                List<DiscoveryRow> rows = list(connection);
                 uniqueness.requireKey(connection, changes);
                 return new DiscoveryAnswer.Listed(true, rows);
             }
@@ -143,7 +158,7 @@ public final class DiscoveryTable {
         });
     }
 
-    /** Accesses the log. Each statement commits by itself. */
+    /** Executes a request on the log that is stored in the table. Each statement runs in auto-commit mode. */
     public LogAnswer execute(LogRequest request) throws SQLException {
         return use(connection -> execute(connection, request));
     }
@@ -182,7 +197,10 @@ public final class DiscoveryTable {
         return new LogAnswer.Done(apply(connection, changes) || isStored(connection, head));
     }
 
-    /** Returns whether an earlier attempt has stored a row. PostgreSQL shows it before its synchronous standby has it; a further write waits for that. */
+    /**
+     * Returns true if an earlier attempt has already stored this row. PostgreSQL can show a row before the synchronous
+     * standby has received it, so the row is written again there to wait for the standby.
+     */
     private boolean isStored(LimitedConnection connection, DiscoveryRow row) throws SQLException {
         return select(connection).contains(row)
                 && (connection.product() != DatabaseProduct.POSTGRESQL
@@ -207,7 +225,10 @@ public final class DiscoveryTable {
         }
     }
 
-    /** Returns why the table cannot be read and what to do. The statement that creates the table follows this text. */
+    /**
+     * Returns why the table cannot be read and what to do about it. The caller appends the {@code CREATE TABLE}
+     * statement to this text.
+     */
     private String explain(LimitedConnection connection, SQLException failure) throws SQLException {
         SQLException reading = Stream.of(failure.getSuppressed())
                 .filter(SQLException.class::isInstance)
@@ -230,7 +251,9 @@ public final class DiscoveryTable {
                 : findInOtherSchema(connection, reading).orElse(reason);
     }
 
-    /** Returns the advice for a table that a migration has created outside of the default schema. */
+    /**
+     * Returns advice if the table exists outside the default schema, for example because a migration created it there.
+     */
     private static Optional<String> findInOtherSchema(LimitedConnection connection, SQLException reading) {
         return Optional.of(SchemaName.othersWith(connection, ConfiguredSchema.DEFAULT_TABLE.name()))
                 .filter(names -> !names.isEmpty())
@@ -280,7 +303,10 @@ public final class DiscoveryTable {
         }
     }
 
-    /** The cluster that came first continues in a table that ignores the case of names. */
+    /**
+     * Throws if the row shows that a case-insensitive table already holds a cluster whose name differs only in case.
+     * The cluster that registered first can continue to use the table.
+     */
     private void rejectNamesake(DiscoverySql sql, String key, String name) throws SQLException {
         if (key.equals(ClusterEntry.KEY) || key.equals(DiscoveryRow.KEYS)) {
             throw new SQLException(
@@ -316,7 +342,10 @@ public final class DiscoveryTable {
         return rows;
     }
 
-    /** All nodes lock rows in the order of their keys, which prevents deadlocks. A single change holds no lock if its node is lost. */
+    /**
+     * Applies the changes atomically, and returns false after a conflict. All nodes lock rows in key order, which
+     * prevents deadlocks. A single change runs in auto-commit mode, so it leaves no lock behind if this node fails.
+     */
     private boolean apply(LimitedConnection connection, List<RowChange> changes) throws SQLException {
         connection.setAutoCommit(changes.size() == 1);
         connection.limitTransaction();

@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The blocks of the log of one cluster in the table {@code awa_discovery}. They are stored under the name {@code CLUSTER/log}, which no cluster
- * can have. A block is split into rows, whose keys have only digits, so that all collations sort them alike.
+ * Stores the blocks of one cluster's log in the table {@code awa_discovery}. Their rows use the cluster name
+ * {@code CLUSTER/log}, which is not a valid name for a real cluster. Each block is split into rows whose keys contain
+ * only digits, so that all collations sort the keys in the same order.
  */
 record LogBlocks(LimitedConnection connection, TableName table, String cluster) {
-    /** PostgreSQL would compress longer rows, and store them in a second table. */
+    /** The maximum length of a row's content. PostgreSQL would compress longer rows and move them to a TOAST table. */
     private static final int ROW_CHARACTERS = 1_800;
 
     private static final int NUMBER_DIGITS = 19;
@@ -28,7 +29,7 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
     private static final int ROWS_PER_INSERT = 64;
     private static final int ROWS_PER_QUERY = 1_000;
 
-    /** Inserts the blocks, unless an earlier attempt has. */
+    /** Inserts the blocks of a write. Rows that an earlier attempt has already inserted are not an error. */
     void insert(LogWrite write) throws SQLException {
         List<DiscoveryRow> rows = new ArrayList<>();
         write.blocks().forEach((key, block) -> {
@@ -55,7 +56,8 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
             }
             insert.executeUpdate();
         } catch (SQLException e) {
-            // The duplicate may be in another table, to which a trigger writes.
+            // Ignore a duplicate key only if the rows exist: the error may come from another table, to which a trigger
+            // writes.
             if (!SqlConflicts.isDuplicate(e)
                     || !exists(rows.get(rows.size() - 1).key())) {
                 throw e;
@@ -71,7 +73,7 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
         }
     }
 
-    /** Returns this block and some that precede it. Incomplete and damaged ones are left out. */
+    /** Returns the given block and some of the preceding blocks. Incomplete and damaged blocks are omitted. */
     Map<LogBlock.Key, LogBlock> read(LogBlock.Key last) throws SQLException {
         var rows = new TreeMap<String, String>();
         boolean hasMore = readBefore(keyOf(new LogBlock.Key(last.number(), last.revision() + 1), 0), rows);
@@ -86,7 +88,7 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
             try {
                 blocks.put(key, LogCodec.blockOf(text.toString()));
             } catch (IllegalArgumentException e) {
-                // The caller reports it if it needs this block.
+                // Skip the damaged block. The caller reports it as missing if the block is needed.
             }
         });
         return blocks;
@@ -106,7 +108,10 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
         return rows.size() - before == ROWS_PER_QUERY;
     }
 
-    /** Deletes so few of the blocks below this number that writes hardly wait. Returns whether none is left. */
+    /**
+     * Deletes some of the blocks whose number is below {@code firstNeeded}, and returns true if no such block is left.
+     * One call deletes only a limited number of rows, so that writes are barely delayed.
+     */
     boolean discard(long firstNeeded) throws SQLException {
         String limit = keyOf(new LogBlock.Key(firstNeeded, 0), 0);
         List<String> oldest = new ArrayList<>();

@@ -21,30 +21,39 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Finds clusters of the same name in other schemas of a PostgreSQL database. Rows remain after a crash and in a copy, so a cluster counts only when
- * its nodes are seen to renew them. Thread-safe.
+ * Detects clusters with the same name in other schemas of a PostgreSQL database. Stale rows remain after a crash and in
+ * a copied schema, so a cluster counts only after its nodes have been seen renewing their rows. Thread-safe.
  */
 public final class SameNameClusters {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int MAX_NAMED = 3;
 
-    /** The limit bounds the cost in a database with a schema for each tenant. */
+    /**
+     * Selects the other schemas that have a readable discovery table. The row limit bounds the cost in a database with
+     * one schema per tenant.
+     */
     private static final String READABLE_SCHEMAS = """
             SELECT relnamespace::regnamespace::text FROM pg_class
             WHERE relname = 'awa_discovery' AND relkind = 'r' AND oid IS DISTINCT FROM to_regclass(?)::oid
             AND has_schema_privilege(relnamespace, 'USAGE') AND has_table_privilege(oid, 'SELECT') ORDER BY oid DESC LIMIT 10""";
 
-    /** The quorum may depend on the next request of this thread, so it must not wait for a table that a restore has locked. */
+    /**
+     * Sets short timeouts, so that the queries do not wait for a table that a restore has locked. The quorum may depend
+     * on this thread's next request.
+     */
     private static final String NO_WAITING =
             "SELECT set_config('lock_timeout', '10ms', true), set_config('statement_timeout', '100ms', true)";
 
     private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** Nodes renew their rows four times within {@code awa.discovery.timeout}, which is usually far shorter. */
+    /**
+     * How long a cluster counts as running after its rows were last seen to change. Nodes renew their rows four times
+     * per {@code awa.discovery.timeout}, which is usually far shorter.
+     */
     private static final long MAX_SILENCE_NANOS = Duration.ofMinutes(3).toNanos();
 
-    /** The sum of the revisions of the nodes in one schema, and when it was last seen to change. */
+    /** The sum of the node row revisions in one schema, and the time when that sum was last seen to change. */
     private record Sample(String revisions, OptionalLong changedNanos) {}
 
     private final String cluster;
@@ -60,7 +69,10 @@ public final class SameNameClusters {
         this.nextNanos = nanos.getAsLong();
     }
 
-    /** Reads the other schemas if that is due. A failure does not concern the caller. */
+    /**
+     * Samples the other schemas if the next sample is due. A failed query is ignored, so that it does not affect the
+     * caller.
+     */
     synchronized void update(LimitedConnection connection, TableName own) throws SQLException {
         long now = nanos.getAsLong();
         if (now - nextNanos < 0 || connection.product() != DatabaseProduct.POSTGRESQL) {
@@ -71,7 +83,7 @@ public final class SameNameClusters {
         try {
             bySchema = read(connection, own, now);
         } catch (SQLException e) {
-            // The former samples expire by themselves.
+            // Keep the previous samples, which expire by themselves.
         }
         Optional<Problem> found = problem();
         if (!isLogged && found.isPresent()) {
@@ -94,7 +106,7 @@ public final class SameNameClusters {
         try {
             connection.limitTransaction();
             query(connection, NO_WAITING);
-            for (String schema : schemas) { // PostgreSQL has quoted the names
+            for (String schema : schemas) { // already quoted by PostgreSQL
                 String sql = "SELECT sum(revision) FROM " + schema
                         + ".awa_discovery WHERE cluster_name = ? AND entry_key LIKE 'node/%' HAVING count(*) > 0";
                 query(connection, sql, cluster).forEach(sum -> samples.put(schema, next(schema, sum, now)));
@@ -127,7 +139,7 @@ public final class SameNameClusters {
         return values;
     }
 
-    /** Returns information while such a cluster runs. Never blocks. */
+    /** Returns an informational problem while another cluster with the same name is running. Never blocks. */
     public Optional<Problem> problem() {
         long now = nanos.getAsLong();
         List<String> live = bySchema.entrySet().stream()

@@ -14,8 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /**
- * Remembers where the table was found. On a connection with another schema it seems to be lost, and a new one would split the cluster: some instances
- * would continue with each. Thread-safe.
+ * Remembers where the discovery table was found. On a connection that uses another schema, the table appears to be
+ * missing. Creating a new table there would split the cluster, because some instances would continue with each table.
+ * Thread-safe.
  */
 final class TableLocation {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -25,7 +26,10 @@ final class TableLocation {
     private static final String TABLES_IN_POSTGRESQL =
             "SELECT oid, relnamespace::regnamespace::text FROM pg_class WHERE relname = 'awa_discovery' AND pg_table_is_visible(oid) = ? LIMIT 1000";
 
-    /** The number of the table in PostgreSQL, which a restore changes and a move does not. Otherwise the name of its database. */
+    /**
+     * Identifies the table that was found. On PostgreSQL this is the table's OID, which changes in a restore but not in
+     * a move to another schema. On other databases it is the catalog name.
+     */
     private volatile Optional<String> known = Optional.empty();
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -45,7 +49,10 @@ final class TableLocation {
                 : Optional.ofNullable(connection.jdbc().getCatalog());
     }
 
-    /** Returns the schema or database of the table that this node has used, if this connection only looks in the wrong place. */
+    /**
+     * Returns the schema or catalog of the table that this node has been using, if this connection merely looks in the
+     * wrong place; otherwise empty.
+     */
     Optional<String> findElsewhere(LimitedConnection connection) throws SQLException {
         if (connection.product() != DatabaseProduct.POSTGRESQL) {
             String catalog = connection.jdbc().getCatalog();
@@ -60,7 +67,10 @@ final class TableLocation {
         return known.map(hidden::get);
     }
 
-    /** Returns the schemas of the tables, by their numbers. */
+    /**
+     * Returns the schemas of the PostgreSQL discovery tables that are on the search path, or of the tables that are
+     * not, keyed by table OID.
+     */
     private static Map<String, String> schemas(LimitedConnection connection, boolean isVisible) throws SQLException {
         Map<String, String> schemas = new TreeMap<>();
         try (PreparedStatement select = connection.prepare(TABLES_IN_POSTGRESQL)) {
@@ -71,7 +81,7 @@ final class TableLocation {
                 }
             }
         } catch (SQLException e) {
-            if (!TableQuery.mayBeMissing(e)) { // the catalog need not be readable
+            if (!TableQuery.mayBeMissing(e)) { // the system catalog may be unreadable
                 throw e;
             }
         }

@@ -17,13 +17,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a node from using the discovery table while its keys are not unique. The metadata is read only when the table may have been
- * replaced: at first, after a failure or a conflict, and before a missing row is inserted. Thread-safe.
+ * Prevents a node from using the discovery table while the table's keys are not unique. The metadata is read only when
+ * the table may have been replaced: on first use, after a failure or a conflict, and before a missing row is inserted.
+ * Thread-safe.
  */
 final class Uniqueness {
     private static final List<String> KEY_COLUMNS = List.of("cluster_name", "entry_key");
 
-    /** Keeps the remedy within the size of a status. */
+    /**
+     * The maximum number of rows that the remedy's {@code DELETE} statement lists, so that the remedy fits into a
+     * status.
+     */
     private static final int MAX_DELETIONS = 500;
 
     private final String cluster;
@@ -39,7 +43,7 @@ final class Uniqueness {
         isDoubted = true;
     }
 
-    /** Fails if the primary key is known to be missing. */
+    /** Throws if the primary key is known to be missing. */
     void requireKey(LimitedConnection connection, List<RowChange> changes) throws SQLException {
         if (isDoubted || changes.stream().anyMatch(change -> change.expectedRevision() == RowChange.ABSENT)) {
             connection.setAutoCommit(true);

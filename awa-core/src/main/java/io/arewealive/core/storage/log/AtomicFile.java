@@ -3,8 +3,8 @@ package io.arewealive.core.storage.log;
 import java.io.IOException;
 
 /**
- * Creates files atomically: under a temporary name, synced, and then renamed. A failure before the rename leaves everything unchanged, and
- * the same call can be repeated, for example when there is space again.
+ * Creates files atomically: a file is written under a temporary name, synced, and then renamed. A failure before the
+ * rename leaves everything unchanged, so the same call can be repeated, for example once disk space is available again.
  */
 final class AtomicFile {
 
@@ -24,7 +24,7 @@ final class AtomicFile {
 
     private AtomicFile() {}
 
-    /** Creates a file. Contents and name are durable when this returns. */
+    /** Creates a file. Its contents and name are durable when this method returns. */
     static void create(Disk disk, String unfinished, String name, Contents contents) throws IOException {
         try {
             if (disk.list().contains(unfinished)) {
@@ -41,7 +41,7 @@ final class AtomicFile {
         disk.forceDirectory();
     }
 
-    /** Deletes the unfinished file, because its space is needed for others. */
+    /** Deletes the unfinished file to free its space for other files. */
     private static void discard(Disk disk, String unfinished, IOException failure) {
         try {
             if (disk.list().contains(unfinished)) {

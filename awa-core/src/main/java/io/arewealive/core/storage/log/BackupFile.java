@@ -9,17 +9,18 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A backup of the entire replicated state of a cluster: a header, the state in the format of a snapshot, and a CRC-32C of both.
+ * A backup of the entire replicated state of a cluster. The file contains a header, the state in snapshot format, and a
+ * CRC-32C of both.
  *
- * @param cluster the name of the cluster
- * @param clusterId its id
+ * @param cluster the cluster name
+ * @param clusterId the cluster id
  * @param index the index of the last log entry that the state includes
- * @param term the term of the log at that time
+ * @param term the Raft term of the log at that time
  * @param time when the backup was created
- * @param version of the node table
- * @param revision of the key-value store
- * @param software the version that created the backup
- * @param state in the format of a snapshot
+ * @param version the version of the node table
+ * @param revision the revision of the key-value store
+ * @param software the AWA version that created the backup
+ * @param state the replicated state in snapshot format
  */
 public record BackupFile(
         String cluster,
@@ -32,10 +33,10 @@ public record BackupFile(
         String software,
         Bytes state) {
 
-    /** The maximum size of a backup that is read. */
+    /** The size of the largest backup that AWA reads. */
     public static final long MAX_BYTES = 1L << 30;
 
-    /** The size of the magic number, the format and the checksum. */
+    /** The combined size of the magic number, the format version and the checksum. No backup is smaller. */
     public static final int MIN_BYTES = Long.BYTES + 2 * Integer.BYTES;
 
     static final int FORMAT = 1;
@@ -58,15 +59,16 @@ public record BackupFile(
                 .i64(revision)
                 .text(software)
                 .toBytes();
-        var file = ByteBuffer.allocate(
-                head.length() + Integer.BYTES + state.length() + CHECK); // allocated once, because it may be large
+        // Allocate the buffer once, because the state may be large.
+        var file = ByteBuffer.allocate(head.length() + Integer.BYTES + state.length() + CHECK);
         file.put(head.array()).putInt(state.length()).put(state.array());
         file.putInt(SegmentBlock.checksum(0, 0, file.array(), 0, file.position()));
         return Bytes.owning(file.array());
     }
 
     /**
-     * Checks the first {@link #MIN_BYTES} bytes of a file, so that a caller need not read the rest of another kind of file.
+     * Checks the first {@link #MIN_BYTES} bytes of a file, so that the caller can reject a wrong file without reading
+     * all of it.
      *
      * @throws BadBackupException if the file is not a backup, or was created by newer software
      */

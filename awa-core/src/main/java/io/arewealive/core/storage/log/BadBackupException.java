@@ -2,7 +2,9 @@ package io.arewealive.core.storage.log;
 
 import java.io.Serial;
 
-/** A file is not a backup that can be restored; the message gives the reason. Another file may be. */
+/**
+ * Thrown if a file is not a restorable backup; the message gives the reason. Another backup file may still be usable.
+ */
 public final class BadBackupException extends RuntimeException {
 
     @Serial

@@ -6,8 +6,8 @@ import io.arewealive.core.remedy.Wording;
 import java.io.Serial;
 
 /**
- * A file does not contain what was once made durable in it. Nothing was changed. Retrying does not help: the node must be set up again from
- * the other members.
+ * Thrown if a file has lost or corrupted data that was durably written to it. Nothing was changed. Retrying does not
+ * help: the node must be set up again from the other members.
  */
 public final class DamagedException extends RuntimeException {
 
@@ -29,7 +29,7 @@ public final class DamagedException extends RuntimeException {
         return describe(Wording.COMMANDS);
     }
 
-    /** Returns the message for the users of a node. */
+    /** Returns the message in the given wording, which determines how the remedy is phrased for the node's users. */
     public String describe(Wording wording) {
         return file + " is damaged" + (offset < 0 ? "" : " at byte " + offset) + ": "
                 + SharedTexts.in(wording.style(), what)

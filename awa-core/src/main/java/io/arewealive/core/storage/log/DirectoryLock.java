@@ -11,22 +11,27 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Ensures that only one instance uses a directory. The operating system releases the lock when the process ends, however it ends.
+ * Ensures that only one instance uses a directory. The operating system releases the lock when the process exits for
+ * any reason.
  *
- * <p>There are two lock files because a process that closes any handle of a file loses all its locks on it: the mere attempt of a second
- * instance in the same JVM would admit other processes. {@code lock.jvm} is therefore locked first and excludes the instances of one JVM
- * (the JVM itself keeps track of its locks). {@code lock} excludes other processes and is opened only by the instance that holds the first
- * lock. Nothing else in this process may open {@code lock}.
+ * <p>There are two lock files, because a process that closes any handle of a file loses all its locks on that file.
+ * With a single file, a failed attempt by a second instance in the same JVM would release the lock and admit other
+ * processes. {@code lock.jvm} is therefore locked first, and excludes other instances in the same JVM (the JVM tracks
+ * its own locks). {@code lock} excludes other processes, and is opened only by the instance that holds
+ * {@code lock.jvm}. Nothing else in this process may open {@code lock}.
  *
- * <p>A closed instance holds the directory until its disk has completed the last write. It records this in {@code lock.jvm}, and the next
- * instance waits for it.
+ * <p>A closed instance keeps the lock until its last disk write has completed. The instance announces the pending
+ * release in {@code lock.jvm}, so that the next instance waits for it.
  */
 final class DirectoryLock implements Closeable {
 
     private static final String PROCESS_LOCK = "lock";
     private static final String JVM_LOCK = "lock.jvm";
 
-    /** The locked range begins after the content, because Windows lets no other process read locked bytes. */
+    /**
+     * The offset of the locked byte. It lies beyond the file's content, because Windows does not let other processes
+     * read locked bytes.
+     */
     private static final long LOCKED_FROM = 64;
 
     private static final long POLL_MILLIS = 50;
@@ -40,7 +45,7 @@ final class DirectoryLock implements Closeable {
         this.processLock = processLock;
     }
 
-    /** Another instance uses the directory; the message describes it. */
+    /** Thrown if another instance uses the directory; the message describes that instance. */
     static final class HeldException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -70,7 +75,10 @@ final class DirectoryLock implements Closeable {
         }
     }
 
-    /** Returns whether a process holds the lock. Must not be called by that process, which would lose its lock. */
+    /**
+     * Returns true if a process holds the lock. The holding process must not call this method, because closing the file
+     * would release its lock.
+     */
     static boolean isHeld(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory.resolve(PROCESS_LOCK), StandardOpenOption.READ)) {
             return channel.tryLock(LOCKED_FROM, 1, true) == null;
@@ -110,7 +118,7 @@ final class DirectoryLock implements Closeable {
         }
     }
 
-    /** Tries twice, because {@link #isHeld} locks the file for a moment. */
+    /** Acquires the lock, and retries once because {@link #isHeld} in another process locks the file for a moment. */
     private static void lockDespiteProbe(FileChannel processLock, Path directory) throws IOException, HeldException {
         try {
             lock(processLock, directory);
@@ -139,7 +147,10 @@ final class DirectoryLock implements Closeable {
         }
     }
 
-    /** Describes the process that holds the lock. Must not be called if it is this process: reading the file would release its lock. */
+    /**
+     * Describes the process that holds the lock. Must not be called if this process is the holder, because reading the
+     * file would release the lock.
+     */
     private static String holder(Path directory) {
         try {
             String pid = Files.readString(directory.resolve(PROCESS_LOCK)).strip();

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The operations on a directory that the log needs.
+ * The file operations that the log needs on its directory.
  *
- * <p>The contents of a file are durable only after {@link #sync(String)}, and its name only after {@link #forceDirectory()}. Used by one
- * thread, whose interruption has no effect.
+ * <p>A file's contents are durable only after {@link #sync(String)}, and its name only after {@link #forceDirectory()}.
+ * An instance is used by one thread, and interrupting that thread does not affect the operations.
  */
 public interface Disk extends AutoCloseable {
 
@@ -34,19 +34,22 @@ public interface Disk extends AutoCloseable {
     /** Writes bytes at an offset, and extends the file if necessary. */
     void write(String file, long offset, byte[] source, int from, int length) throws IOException;
 
-    /** Syncs a file to disk (fsync): returns when everything written to it is durable. After a failure, the success of another attempt proves nothing. */
+    /**
+     * Syncs a file to disk (fsync), and returns when everything written to the file is durable. After a failed sync, a
+     * successful retry does not prove that the data is durable.
+     */
     void sync(String file) throws IOException;
 
-    /** Renames a file atomically and replaces an existing one. */
+    /** Renames a file atomically, replacing the target if it exists. */
     void rename(String from, String to) throws IOException;
 
     /** Deletes a file. */
     void delete(String file) throws IOException;
 
-    /** Returns when all created, changed and deleted names are durable. */
+    /** Syncs the directory, and returns when all file creations, renames and deletions are durable. */
     void forceDirectory() throws IOException;
 
-    /** Closes what is held open for a file that is currently not needed. */
+    /** Closes the open handles of a file that is not needed at the moment. */
     void release(String file) throws IOException;
 
     /** Closes all files. Idempotent. */

@@ -11,17 +11,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of the replicated log on one node: segments of batches with checksums, and the newest snapshot.
+ * Stores one node's copy of the replicated log: segment files that contain checksummed batches, and the newest
+ * snapshot.
  *
- * <p>A batch (entries, truncations, term and vote, from as many effects as the caller passes at once) is one write and one sync. After a
- * crash it is either complete or absent. Term and vote are part of the batches instead of having a file of their own: a vote then costs one
- * sync instead of three, a new term cannot be separated from its entries, and the same checksums detect a damaged vote. The header of each
- * segment repeats them, so that older segments can be deleted. {@link SegmentScan} describes how a torn end is distinguished from damage.
+ * <p>A batch holds the entries, truncations, term and vote of all effects that the caller passes at once, and takes one
+ * write and one sync. After a crash, a batch is either complete or absent. {@link SegmentScan} describes how a torn
+ * tail is distinguished from damage.
  *
- * <p>After a failed write or sync this object writes nothing more, because the content of the disk is then unknown. The next start
- * determines it, and rewrites the end of the log before it relies on it. A full disk does not cause this: the space is allocated when a
- * file is created, under a temporary name. As long as that fails ({@link LogStalledException}), nothing has changed and the same call can
- * be repeated.
+ * <p>The term and vote are stored in the batches instead of in a separate file. A vote therefore costs one sync instead
+ * of three, a new term cannot be separated from its entries, and the same checksums detect a damaged vote. Each segment
+ * header repeats the term and vote, so that older segments can be deleted.
+ *
+ * <p>After a failed write or sync, this object refuses further writes, because the content of the disk is unknown. The
+ * next startup reads the actual content, and rewrites the tail of the log before relying on it. A full disk does not
+ * cause such a failure, because each file's space is allocated when the file is created under a temporary name. If that
+ * allocation fails ({@link LogStalledException}), nothing has changed and the same call can be repeated.
  *
  * <p>All methods except {@link #status()} must be called by one thread.
  */
@@ -50,12 +54,12 @@ public final class FileLog implements AutoCloseable {
     }
 
     /**
-     * Opens the log: reads the directory and completes what a crash interrupted. Closing the log closes the disk. Files with
-     * {@link LocalizedNames} are renamed first, even if the log is then refused.
+     * Opens the log: reads the directory and completes any operation that a crash interrupted. Closing the log also
+     * closes the disk. Files with {@link LocalizedNames} are renamed first, even if the log is then rejected.
      *
      * @param nanos a clock that measures the duration of syncs
-     * @throws DamagedException if the files do not contain what was written; nothing was changed
-     * @throws NewerFormatException if newer software wrote them; nothing was changed
+     * @throws DamagedException if the files are corrupt or incomplete; nothing was changed
+     * @throws NewerFormatException if newer software wrote the files; nothing was changed
      * @throws IOException if the directory cannot be read or written
      */
     public static FileLog open(Disk disk, LogOptions options, LongSupplier nanos) throws IOException {
@@ -74,7 +78,10 @@ public final class FileLog implements AutoCloseable {
         return log;
     }
 
-    /** Returns the state that was found when the log was opened. It is released with the first write, because it may be large. */
+    /**
+     * Returns the state that was recovered when the log was opened. The state may be large, so it is available only
+     * until the first write.
+     */
     public RecoveredState recovered() {
         if (recovered == null) {
             throw new IllegalStateException("the recovered state is available only until the first write");
@@ -82,7 +89,9 @@ public final class FileLog implements AutoCloseable {
         return recovered;
     }
 
-    /** Returns messages for the operator about the state in which the log was found; usually none. */
+    /**
+     * Returns messages for the operator about anything unusual that was found when the log was opened; usually empty.
+     */
     public List<String> notes() {
         return notes;
     }
@@ -92,19 +101,20 @@ public final class FileLog implements AutoCloseable {
         return status;
     }
 
-    /** Executes one effect; durable when this returns. */
+    /** Persists one effect, which is durable when this method returns. */
     public void persist(RaftEffect.Persist effect) {
         persist(List.of(effect));
     }
 
     /**
-     * Executes these effects in order, with one sync for all; durable when this returns.
+     * Persists the effects in order with a single sync. They are durable when this method returns.
      *
-     * <p>A commit index alone is only a hint: it is written with the next batch or by {@link #writeCommit}.
+     * <p>A commit index on its own is only a hint and causes no write. It is written with the next batch or by
+     * {@link #writeCommit}.
      *
-     * @throws IllegalArgumentException if the effects do not fit the log; none of them was written
-     * @throws LogStalledException if there is currently no space for them; none of them was written
-     * @throws LogFailedException if the disk failed; what it contains is determined at the next start
+     * @throws IllegalArgumentException if the effects are inconsistent with the log; no effect was written
+     * @throws LogStalledException if there is currently no disk space; no effect was written
+     * @throws LogFailedException if the disk failed; the next startup determines what was written
      */
     public void persist(List<RaftEffect.Persist> effects) {
         requireUsable();
@@ -118,12 +128,15 @@ public final class FileLog implements AutoCloseable {
         status = createStats();
     }
 
-    /** Returns whether there is a commit index that no batch has written yet. */
+    /** Returns true if the commit index has advanced since it was last written. */
     public boolean hasUnwrittenCommit() {
         return failure == null && state.commit() > writtenCommit;
     }
 
-    /** Writes a commit index that no batch included, so that a node that starts alone shows everything that it showed before. */
+    /**
+     * Writes the commit index if no batch has included it yet. A node that restarts without its peers can then show all
+     * the state that it showed before.
+     */
     public void writeCommit() {
         if (hasUnwrittenCommit()) {
             write(new RecordBatch(state, snapshotIndex()));
@@ -132,11 +145,13 @@ public final class FileLog implements AutoCloseable {
     }
 
     /**
-     * Stores a snapshot of the state machine, which replaces the previous one; durable when this returns.
+     * Stores a snapshot of the state machine, replacing the previous snapshot. The new snapshot is durable when this
+     * method returns.
      *
-     * <p>A snapshot that is older than the stored one is ignored; one with the same index replaces it.
+     * <p>A snapshot with a lower index than the stored snapshot is ignored. A snapshot with the same index replaces the
+     * stored snapshot.
      *
-     * @throws LogStalledException if there is currently no space for it; the previous one is then kept
+     * @throws LogStalledException if there is currently no disk space; the previous snapshot is kept
      */
     public void saveSnapshot(SnapshotMeta meta, Bytes data) {
         requireUsable();
@@ -146,7 +161,10 @@ public final class FileLog implements AutoCloseable {
         status = createStats();
     }
 
-    /** Stores a snapshot from another node; durable when this returns. If the log does not lead up to it, the log is discarded. */
+    /**
+     * Durably stores a snapshot that was received from another node. The log is discarded if it ends before the
+     * snapshot's index, or if the effect requests that.
+     */
     public void installSnapshot(RaftEffect.PersistSnapshot effect) {
         saveSnapshot(effect.meta(), effect.data());
         long index = effect.meta().index();
@@ -166,9 +184,9 @@ public final class FileLog implements AutoCloseable {
     }
 
     /**
-     * Reads up to {@code maxBytes} of the snapshot's data; empty if another snapshot has replaced it.
+     * Reads up to {@code maxBytes} of a snapshot's data; empty if another snapshot has replaced the requested snapshot.
      *
-     * @throws DamagedException if the file does not contain what was written
+     * @throws DamagedException if the file is corrupt
      */
     public Optional<SnapshotChunk> readSnapshot(SnapshotMeta meta, long offset, int maxBytes) {
         SnapshotFile file = snapshot.orElse(null);
@@ -247,7 +265,10 @@ public final class FileLog implements AutoCloseable {
         void run() throws IOException;
     }
 
-    /** Runs an operation. If it fails, the log accepts no further writes, except after failures that leave its files intact. */
+    /**
+     * Runs a disk operation. After a failure, the log accepts no further writes, unless the failure is known to have
+     * left the log's files intact.
+     */
     private void guarded(String operation, DiskOperation work) {
         failure = disk.name() + ": " + operation + " did not complete";
         try {

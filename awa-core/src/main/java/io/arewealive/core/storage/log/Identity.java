@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The identity of the node to which a data directory belongs.
+ * The identity of the node that owns a data directory.
  *
- * @param node its id, generated once
- * @param clusterId the cluster to which it belongs; empty until it has joined one
+ * @param node the node id, generated once
+ * @param clusterId the id of the node's cluster; empty until the node has joined a cluster
  * @param clusterName the name of the cluster for which the directory was created
- * @param epoch the epoch of the cluster's log to which the log in this directory belongs
- * @param starts the incarnations; each start adds a new one, which is durable before any other node learns of it
+ * @param epoch the epoch of the log in this directory
+ * @param starts the incarnations; each startup adds an incarnation, which is durable before any other node learns of it
  */
 public record Identity(
         NodeId node, Optional<UUID> clusterId, String clusterName, Epoch epoch, IncarnationHistory starts) {
@@ -26,7 +26,7 @@ public record Identity(
         }
     }
 
-    /** Returns the incarnation of the last start. */
+    /** Returns the incarnation of the last startup. */
     public long incarnation() {
         return starts.last();
     }

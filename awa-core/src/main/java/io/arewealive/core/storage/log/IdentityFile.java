@@ -16,22 +16,22 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The identity of a node as a small text file, written under a temporary name, synced and renamed. Its last line is a checksum of all lines
- * before it.
+ * The small text file that stores a node's identity. The file is written under a temporary name, synced and renamed.
+ * Its last line is a checksum of all preceding lines.
  *
  * @param identity the identity of the node
- * @param hasLog whether a log was ever opened, so that a missing one is detected later
+ * @param hasLog true if a log was ever opened in this directory, so that a missing log can be detected later
  */
 record IdentityFile(Identity identity, boolean hasLog) {
 
     static final String NAME = "identity";
     /**
-     * The format version. It is written as 1 in the first epoch, in which older software can continue. In a later epoch it must not,
-     * because the log is elsewhere.
+     * The newest format version. In the first epoch the file is written with version 1, so that older software can
+     * still use the directory. In later epochs the log is in another directory, so older software must refuse the file.
      */
     static final int VERSION = 2;
 
-    /** The start of the line that exists once the node belongs to a cluster. */
+    /** The prefix of the line that holds the cluster id. The line exists only once the node belongs to a cluster. */
     static final String CLUSTER = "cluster.id = ";
 
     private static final String UNFINISHED = "identity.tmp";
@@ -57,7 +57,7 @@ record IdentityFile(Identity identity, boolean hasLog) {
         }
     }
 
-    /** Writes the file; durable when this returns. */
+    /** Writes the file, which is durable when this method returns. */
     void write(Disk disk) throws IOException {
         byte[] text = text().getBytes(StandardCharsets.UTF_8);
         AtomicFile.create(disk, UNFINISHED, NAME, file -> disk.write(file, 0, text, 0, text.length));
@@ -104,7 +104,7 @@ record IdentityFile(Identity identity, boolean hasLog) {
         if (count == 0) {
             return IncarnationHistory.NONE;
         }
-        String mark = values.get("mark"); // early versions wrote neither a mark nor previous starts
+        String mark = values.get("mark"); // Files from early versions have neither a mark nor previous incarnations.
         List<Long> starts = new ArrayList<>();
         starts.add(mark == null ? count : Incarnation.of(count, Integer.parseUnsignedInt(mark, 16)));
         if (values.containsKey(BEFORE)) {

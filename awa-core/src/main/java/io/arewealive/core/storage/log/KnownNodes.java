@@ -19,18 +19,18 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The nodes of the cluster as this node last knew them, in a small text file next to its log.
+ * The cluster's nodes as last known to this node, stored in a small text file in the data directory.
  *
- * <p>Commands read it when no server is running here, even if everything else in the directory is locked or damaged. Nothing depends on it,
- * so it is neither synced nor trusted.
+ * <p>Commands read the file when no local server is running, even if everything else in the directory is locked or
+ * damaged. Nothing else depends on the file, so it is neither synced nor trusted.
  *
- * @param clusterId the id of the cluster
- * @param cluster its name
- * @param self the name of the node to which the directory belongs
- * @param version of the node table
- * @param at when the node recorded this, by its clock
+ * @param clusterId the cluster id
+ * @param cluster the cluster name
+ * @param self the name of the node that owns the directory
+ * @param version the version of the node table
+ * @param at when the node recorded the list, by its own clock
  * @param security {@code loopback}, {@code tls} or {@code insecure}
- * @param nodes the rows of the table
+ * @param nodes the rows of the node table
  */
 public record KnownNodes(
         UUID clusterId, String cluster, String self, long version, Instant at, String security, List<Row> nodes) {
@@ -49,13 +49,13 @@ public record KnownNodes(
     }
 
     /**
-     * A node.
+     * One row of the node table.
      *
-     * @param id identity
-     * @param name unique name
-     * @param host what other nodes connect to
-     * @param port what other nodes connect to
-     * @param lifetime of the node's entry in the node table
+     * @param id the node id
+     * @param name the unique node name
+     * @param host the host to which other nodes connect
+     * @param port the port to which other nodes connect
+     * @param lifetime the lifetime of the node's entry in the node table
      */
     public record Row(NodeId id, String name, String host, int port, Lifetime lifetime) {
 
@@ -115,12 +115,15 @@ public record KnownNodes(
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            BusyFiles.deleteIfExists(unfinished); // the space is needed for other files
+            BusyFiles.deleteIfExists(unfinished); // free the space for other files
             throw e;
         }
     }
 
-    /** Reads the file of a data directory as far as possible. Needs neither the lock nor write access. */
+    /**
+     * Reads the file from a data directory, skipping malformed lines. Needs neither the directory lock nor write
+     * access.
+     */
     public static Optional<KnownNodes> read(Path directory) {
         Path file = directory.resolve(NAME);
         try {
@@ -152,7 +155,7 @@ public record KnownNodes(
                 try {
                     take(line);
                 } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
-                    // skipped: the file is only informative
+                    // Skip the line; the file is only informational.
                 }
             }
             return clusterId.map(id -> new KnownNodes(id, cluster, self, version, at, security, nodes));
@@ -170,7 +173,7 @@ public record KnownNodes(
                 case "security" -> security = value;
                 case "node" -> nodes.add(Row.parse(value));
                 default -> {
-                    // a comment, or from a newer version
+                    // a comment line, or a key from a newer version
                 }
             }
         }

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The settings with which a node was last started, in a small text file in its data directory: its identity and address, and the port that
- * it selected.
+ * Stores the settings of a node's last startup in a small text file in the data directory: the node's identity, its
+ * address, and the port that it selected.
  *
- * <p>The other nodes know a cluster member by these values, so they remain in effect unless something else is set.
+ * <p>Other nodes know a cluster member by these values, so the values remain in effect unless the configuration
+ * overrides them.
  */
 public final class LastStart {
 
-    /** The key of the port that was selected because none was set. */
+    /** The key of the port that the node selected because no port was configured. */
     public static final String FREE_PORT = "port";
 
     /** The key of the host to which other nodes connected. */
@@ -34,7 +35,7 @@ public final class LastStart {
 
     private LastStart() {}
 
-    /** Returns the content of the file in a data directory, as far as it can be read; empty if the node belongs to no cluster. */
+    /** Returns the readable settings from the file in a data directory; empty if the node belongs to no cluster. */
     public static Map<String, String> read(Path directory) {
         Map<String, String> said = new TreeMap<>();
         if (text(directory, IdentityFile.NAME).lines().anyMatch(line -> line.startsWith(IdentityFile.CLUSTER))) {
@@ -48,7 +49,7 @@ public final class LastStart {
         return said;
     }
 
-    /** Writes the file; durable when this returns. */
+    /** Writes the file, which is durable when this method returns. */
     static void write(Disk disk, Map<String, String> said) throws IOException {
         var text = new StringBuilder(HEAD);
         said.forEach((key, value) -> text.append(key).append('=').append(value).append('\n'));
@@ -61,7 +62,7 @@ public final class LastStart {
         try {
             return Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES ? Files.readString(file) : "";
         } catch (IOException e) {
-            return ""; // the start reports what is wrong with the directory
+            return ""; // startup reports any problem with the directory
         }
     }
 }

@@ -3,12 +3,14 @@ package io.arewealive.core.storage.log;
 import java.io.IOException;
 import java.util.List;
 
-/** Migrates the files of a log that an earlier build has numbered with the digits of its locale, such as Arabic or Devanagari. */
+/**
+ * Migrates log files that an earlier build numbered with locale-specific digits, such as Arabic or Devanagari digits.
+ */
 final class LocalizedNames {
 
     private LocalizedNames() {}
 
-    /** Renames such files. After a crash, the next call renames the remaining ones. */
+    /** Renames such files to names with ASCII digits. After a crash, the next call renames the remaining files. */
     static void migrate(Disk disk) throws IOException {
         List<String> files = disk.list();
         for (String file : files) {

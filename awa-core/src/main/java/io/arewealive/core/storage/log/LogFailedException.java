@@ -4,10 +4,10 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writing the log failed, and it accepts no further writes, because the content of the disk is unknown after a failed write or sync. What
- * was acknowledged before is safe.
+ * Thrown if writing the log has failed. The log accepts no further writes, because the content of the disk is unknown
+ * after a failed write or sync. Everything that was acknowledged earlier is safe.
  *
- * <p>Retrying does not help: the log must be opened again, which determines the content.
+ * <p>Retrying does not help. The log must be reopened, which reads the actual content.
  */
 public final class LogFailedException extends RuntimeException {
 

@@ -3,8 +3,9 @@ package io.arewealive.core.storage.log;
 /**
  * The sizes of segment files.
  *
- * @param segmentBytes the maximum size, except for a single batch that is larger
- * @param firstSegmentBytes the size of the first segment; each further one is twice as large as its predecessor
+ * @param segmentBytes the maximum segment size, which is exceeded only to hold a single larger batch
+ * @param firstSegmentBytes the size of the first segment; each further segment is twice as large as its predecessor, up
+ *     to the maximum
  */
 public record LogOptions(int segmentBytes, int firstSegmentBytes) {
 
@@ -17,12 +18,12 @@ public record LogOptions(int segmentBytes, int firstSegmentBytes) {
         }
     }
 
-    /** For disks: 256 KiB, increasing to 8 MiB. */
+    /** Returns the sizes for real disks: 256 KiB, growing to 8 MiB. */
     public static LogOptions standard() {
         return new LogOptions(8 << 20, 256 << 10);
     }
 
-    /** For memory and simulations: 16 KiB, increasing to 256 KiB. */
+    /** Returns the sizes for in-memory logs and simulations: 16 KiB, growing to 256 KiB. */
     public static LogOptions small() {
         return new LogOptions(256 << 10, 16 << 10);
     }

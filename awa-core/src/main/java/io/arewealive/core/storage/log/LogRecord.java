@@ -8,7 +8,7 @@ import io.arewealive.core.consensus.raft.HardState;
 import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.node.NodeId;
 
-/** A change of the log. A batch is a sequence of them. The first byte is the type of the record on disk. */
+/** One change to the log. A batch is a sequence of records. On disk, the first byte of a record is its type. */
 sealed interface LogRecord {
 
     void write(WireWriter out);
@@ -47,7 +47,7 @@ sealed interface LogRecord {
         }
     }
 
-    /** Discards all entries. The next one follows this index, where a snapshot ends. */
+    /** Discards all entries. The next entry follows this index, which is the last index of a snapshot. */
     record Reset(long index) implements LogRecord {
         @Override
         public void write(WireWriter out) {
@@ -55,7 +55,10 @@ sealed interface LogRecord {
         }
     }
 
-    /** Ends a segment. The log continues in the next one, which exists. */
+    /**
+     * Marks the end of a segment. The log continues in the next segment, which already exists when this record is
+     * written.
+     */
     record Seal() implements LogRecord {
         @Override
         public void write(WireWriter out) {
@@ -76,7 +79,7 @@ sealed interface LogRecord {
         };
     }
 
-    /** Returns the block that ends a segment. */
+    /** Returns the block that holds the {@link Seal} of a segment. */
     static byte[] sealBlock(long segment, int block) {
         WireWriter out = new WireWriter();
         new Seal().write(out);

@@ -14,15 +14,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a log directory: the newest intact snapshot and the log that follows it. Reading it changes nothing.
+ * The result of reading a log directory: the newest intact snapshot and the log that follows it. Reading does not
+ * modify the directory.
  *
  * @param recovered the state for the Raft machine
  * @param lastIndex the index of the last entry in the log's files
  * @param snapshot the newest intact snapshot
  * @param segments the segments of the log in order; empty if the directory is new
  * @param end the first block after the last batch of the last segment
- * @param repairs what must be done before the first write
- * @param notes messages for the operator about this start
+ * @param repairs the changes that must be made before the first write
+ * @param notes messages for the operator about this startup
  */
 record LogRecovery(
         RecoveredState recovered,
@@ -38,12 +39,16 @@ record LogRecovery(
     /** A change that must be made before the first write. */
     sealed interface Repair {
         /**
-         * Rewrites a segment without what a crash left after its last complete batch. Done at every start for the end of the log: if a sync
-         * failed in the last run, the data that was read may exist only in the cache of the operating system.
+         * Rewrites a segment without any partial batch that a crash left behind. The last segment is rewritten at every
+         * startup: if a sync failed in the previous run, the data just read may exist only in the operating system's
+         * page cache.
          */
         record Rewrite(SegmentHeader segment, Bytes contents) implements Repair {}
 
-        /** Records that the log is void: the snapshot is durable, but the log does not reflect it yet. */
+        /**
+         * Discards all log entries, because a durable snapshot has superseded them and the log does not record that
+         * yet.
+         */
         record Reset(long index) implements Repair {}
 
         /** Deletes a file that was never completed or is no longer needed. */
@@ -64,12 +69,12 @@ record LogRecovery(
             return scan.end() == 1 && scan.torn() == 0;
         }
 
-        /** The header and the complete batches. */
+        /** Returns the repair that rewrites this segment with only its header and its complete batches. */
         Repair rewrite() {
             return new Repair.Rewrite(scan.header(), data.slice(0, scan.end() * SegmentBlock.BYTES));
         }
 
-        /** As {@link #rewrite}, with a seal. */
+        /** Like {@link #rewrite}, but appends a seal if the segment has none. */
         Repair rewriteSealed() {
             if (scan.sealed()) {
                 return rewrite();
@@ -114,7 +119,8 @@ record LogRecovery(
             if (isVoid) {
                 repairs.add(new Repair.Reset(snapshotIndex));
             }
-            // last, because only the rewrite ensures that the name of the newer snapshot is durable
+            // Delete older snapshots last, because only the rewrite ensures that the name of the newer snapshot is
+            // durable.
             deleteAll(file ->
                     file.startsWith(SnapshotFile.PREFIX) && file.compareTo(SnapshotFile.nameOf(snapshotIndex)) < 0);
             RecoveredState recovered = new RecoveredState(
@@ -194,7 +200,8 @@ record LogRecovery(
                         disk.name(), -1, segmentName(last.scan().header().number() + 1) + " is missing");
             }
             repairs.add(last.rewrite());
-            seal.ifPresent(repairs::add); // as when a segment is full: only after the next one is durable
+            // As in a normal rollover, seal the previous segment only after the next segment is durable.
+            seal.ifPresent(repairs::add);
             end = last.scan().end();
         }
 
@@ -241,7 +248,10 @@ record LogRecovery(
                             + "; the entries between them are missing");
         }
 
-        /** Returns whether the snapshot came from another node and the log does not lead up to it. */
+        /**
+         * Returns true if the snapshot supersedes the log: the log ends before the snapshot's index, or has another
+         * term at that index. Such a snapshot came from another node.
+         */
         private static boolean isVoid(LogReplay replay, SnapshotMeta meta) {
             return meta.index() > replay.lastIndex()
                     || (meta.index() > replay.base()

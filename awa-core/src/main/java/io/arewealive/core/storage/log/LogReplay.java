@@ -13,7 +13,7 @@ final class LogReplay {
     private long commit;
     private long base;
 
-    /** Starts with the oldest remaining segment. */
+    /** Starts from the state in the header of the oldest remaining segment. */
     LogReplay(SegmentHeader first) {
         hardState = first.hardState();
         commit = first.commit();
@@ -82,7 +82,7 @@ final class LogReplay {
         return base + entries.size();
     }
 
-    /** Returns the entry at this index, which must be above the base and not above the last one. */
+    /** Returns the entry at this index, which must be greater than {@link #base()} and at most {@link #lastIndex()}. */
     Entry entry(long index) {
         return entries.get((int) (index - base - 1));
     }

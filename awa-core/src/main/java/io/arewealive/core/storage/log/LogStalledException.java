@@ -3,8 +3,8 @@ package io.arewealive.core.storage.log;
 import java.io.Serial;
 
 /**
- * The log currently cannot be written, most likely because the disk is full. Nothing was written and no state is uncertain: the same call
- * can be repeated until it succeeds.
+ * Thrown if the log cannot be written at the moment, most likely because the disk is full. Nothing was written and no
+ * state is uncertain, so the same call can be repeated until it succeeds.
  */
 public final class LogStalledException extends RuntimeException {
 

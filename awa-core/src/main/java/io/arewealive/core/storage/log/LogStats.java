@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param lastIndex the index of the last entry
  * @param snapshotIndex the index of the last entry in the newest durable snapshot, 0 if there is none
  * @param snapshotMillis when that snapshot was written, 0 if there is none or the time is unknown
- * @param snapshotBytes the size of its file
+ * @param snapshotBytes the size of the snapshot file
  * @param syncs how many batches were synced since the log was opened
- * @param lastSyncNanos the duration of the last of these syncs
- * @param failure why nothing more is written; empty if the log works
+ * @param lastSyncNanos the duration of the most recent sync
+ * @param failure why the log refuses further writes; empty if the log works
  */
 public record LogStats(
         long bytes,

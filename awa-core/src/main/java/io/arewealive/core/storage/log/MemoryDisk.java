@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A directory in memory that exists as long as this object, for a node that stores nothing on disk. */
+/** An in-memory directory, for a node that stores nothing on disk. The files exist as long as this object does. */
 public final class MemoryDisk implements Disk {
 
     private static final class Content {
@@ -91,7 +91,7 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public void forceDirectory() {
-        // names are as durable as the contents
+        // nothing to sync in memory
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.arewealive.core.storage.log;
 
 import java.io.Serial;
 
-/** A file was written by a newer version of this software, which can read it. Nothing was changed. */
+/** Thrown if a file has a format that only a newer version of AWA can read. Nothing was changed. */
 public final class NewerFormatException extends RuntimeException {
 
     @Serial

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The promise of this node while the nodes of a list bootstrap a cluster: its bytes after a CRC-32C, written under a temporary name, synced
- * and renamed. It is not needed once the node belongs to a cluster.
+ * Stores the promise that this node makes while a cluster is bootstrapped from an address list. The file contains a
+ * CRC-32C followed by the promise, and is written under a temporary name, synced and renamed. The file is not needed
+ * once the node belongs to a cluster.
  */
 final class PromiseFile {
 
@@ -41,7 +42,7 @@ final class PromiseFile {
         }
     }
 
-    /** Writes the file; durable when this returns. */
+    /** Writes the file, which is durable when this method returns. */
     static void write(Disk disk, Bytes promise) throws IOException {
         if (disk.list().contains(UNFINISHED)) {
             disk.delete(UNFINISHED);

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A directory of the file system. Interrupting the thread does not affect it.
+ * A {@link Disk} backed by a file system directory. Its operations are not affected by thread interrupts.
  *
- * <p>An interrupt would close a {@code FileChannel}, and it would then be unknown whether its last sync had failed. Data is therefore
- * written through a {@code RandomAccessFile}, and synced through an {@code AsynchronousFileChannel}, whose sync is a plain call that omits
- * metadata not needed to read the file.
+ * <p>An interrupt would close a {@code FileChannel} and leave it unknown whether the last sync had failed. Data is
+ * therefore written through a {@code RandomAccessFile} and synced through an {@code AsynchronousFileChannel}. That
+ * channel's {@code force} is a plain blocking call, and can skip metadata that is not needed to read the file.
  */
 public final class RealDisk implements Disk {
 
@@ -29,7 +29,8 @@ public final class RealDisk implements Disk {
 
         static Handle open(Path file) throws IOException {
             if (!Files.exists(file)) {
-                throw new FileNotFoundException(file + " does not exist"); // otherwise it would be created
+                // RandomAccessFile would otherwise create the missing file.
+                throw new FileNotFoundException(file + " does not exist");
             }
             AsynchronousFileChannel syncs = AsynchronousFileChannel.open(file, StandardOpenOption.WRITE);
             try {

@@ -7,14 +7,19 @@ import io.arewealive.core.consensus.raft.HardState;
 import io.arewealive.core.consensus.raft.RaftCodec;
 import io.arewealive.core.consensus.raft.RaftEffect;
 
-/** Encodes the effects of the Raft machine as a batch of records, and rejects those that do not fit the log. */
+/**
+ * Encodes the effects of the Raft machine as a batch of records, and rejects effects that are inconsistent with the
+ * log.
+ */
 final class RecordBatch {
 
     private final WireWriter out = new WireWriter(1024);
     private final long snapshotIndex;
     private LogState state;
 
-    /** Starts a batch after a log in this state, whose entries up to the snapshot cannot be changed. */
+    /**
+     * Starts a batch that follows a log in the given state. Entries up to {@code snapshotIndex} cannot be truncated.
+     */
     RecordBatch(LogState state, long snapshotIndex) {
         this.state = state;
         this.snapshotIndex = snapshotIndex;
@@ -28,7 +33,7 @@ final class RecordBatch {
         return this;
     }
 
-    /** Discards all entries. The next one follows this index. */
+    /** Discards all entries. The next entry follows this index. */
     RecordBatch reset(long index) {
         new LogRecord.Reset(index).write(out);
         state = state.withLastIndex(index);
@@ -39,12 +44,15 @@ final class RecordBatch {
         return out.size() == 0;
     }
 
-    /** Returns the state of the log when this batch is durable. */
+    /** Returns the state that the log will have once this batch is durable. */
     LogState state() {
         return state;
     }
 
-    /** Returns the records. The commit index is the last one, because it may include entries of this batch. */
+    /**
+     * Returns the encoded records, followed by a commit record if the commit index has advanced. The commit record
+     * comes last because it may cover entries of this batch.
+     */
     Bytes bytes(long writtenCommit) {
         if (state.commit() > writtenCommit) {
             new LogRecord.Commit(state.commit()).write(out);

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * Creates the data directory for the first node of a cluster that starts from existing state, such as a backup.
  *
- * <p>The identity is written last. Until then no server can start in the directory, and a marker file identifies what a crash left behind,
- * which the next attempt deletes.
+ * <p>The identity file is written last, and no server can start in the directory until then. A marker file identifies
+ * the remains of a crashed attempt, which the next attempt deletes.
  */
 public final class RestoredDirectory {
 
@@ -32,10 +32,10 @@ public final class RestoredDirectory {
     private RestoredDirectory() {}
 
     /**
-     * Creates the directory if it does not exist, and fills it; durable when this returns.
+     * Creates the directory if it does not exist, and fills it. The content is durable when this method returns.
      *
-     * @param said the settings that the first start uses unless they are set
-     * @throws StartException if the directory is not empty or cannot be written; nothing is left in it
+     * @param said the settings that the first startup uses unless the configuration overrides them
+     * @throws StartException if the directory is not empty or cannot be written; no new files are left in it
      */
     public static void create(
             Path directory,
@@ -127,6 +127,7 @@ public final class RestoredDirectory {
         for (Path path : deepestFirst) {
             BusyFiles.delete(path);
         }
-        BusyFiles.deleteIfExists(directory.resolve(MARKER)); // last, because it marks the rest as left over
+        // Delete the marker last, because it identifies the other files as leftovers.
+        BusyFiles.deleteIfExists(directory.resolve(MARKER));
     }
 }

@@ -5,11 +5,18 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A block of 512 bytes, the unit that disks write completely or not at all. A segment consists of such blocks.
+ * Encodes and checks the 512-byte blocks that make up a segment. Disks write a block of this size completely or not at
+ * all.
  *
- * <p>A batch fills blocks of its own. Each contains four bytes with the number of bytes of the batch from here on (the top bit marks the
- * first block), 504 bytes of data, and a CRC-32C of the segment number, the block number and everything before it. A block that was never
- * written is all zeros.
+ * <p>Batches do not share blocks. Each block contains:
+ * <ol>
+ *   <li>four bytes with the remaining length of the batch, including this block's data; the top bit marks the first
+ *       block of a batch
+ *   <li>504 bytes of data
+ *   <li>a CRC-32C of the segment number, the block number and the preceding bytes of the block
+ * </ol>
+ *
+ * <p>A block that was never written is all zeros.
  */
 final class SegmentBlock {
 
@@ -34,7 +41,7 @@ final class SegmentBlock {
         return (bytes + DATA - 1) / DATA;
     }
 
-    /** Returns the blocks of a batch that starts at this block of the segment. */
+    /** Encodes a batch as blocks, which are to be written to the segment starting at block number {@code start}. */
     static byte[] encode(long segment, int start, byte[] batch, int length) {
         byte[] blocks = new byte[blockCount(length) * BYTES];
         ByteBuffer out = ByteBuffer.wrap(blocks);
@@ -57,7 +64,7 @@ final class SegmentBlock {
                 == checksum(segment, number, blocks, at, CHECKSUM_OFFSET);
     }
 
-    /** Returns the state of a block in a complete segment. */
+    /** Classifies one block, given the data of the entire segment. */
     static Kind kind(byte[] segmentData, long segment, int number) {
         int at = number * BYTES;
         if (Arrays.equals(segmentData, at, at + BYTES, BLANK, 0, BYTES)) {
@@ -69,12 +76,15 @@ final class SegmentBlock {
         return ByteBuffer.wrap(segmentData).getInt(at) < 0 ? Kind.FIRST : Kind.FURTHER;
     }
 
-    /** Returns how many bytes of its batch a valid block and the following ones contain. */
+    /** Returns the remaining length of the batch to which a valid block belongs, including the data in that block. */
     static int remainingBytes(byte[] segmentData, int number) {
         return ByteBuffer.wrap(segmentData).getInt(number * BYTES) & ~FIRST;
     }
 
-    /** Returns the CRC-32C of two numbers that identify the position of the bytes, and of the bytes. */
+    /**
+     * Returns the CRC-32C of {@code file}, {@code part} and a range of bytes. The two numbers tie the checksum to the
+     * location of the bytes.
+     */
     static int checksum(long file, long part, byte[] bytes, int from, int length) {
         CRC32C crc = new CRC32C();
         crc.update(

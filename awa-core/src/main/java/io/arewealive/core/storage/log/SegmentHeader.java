@@ -8,11 +8,11 @@ import io.arewealive.core.consensus.raft.HardState;
 import java.util.Arrays;
 
 /**
- * The first block of a segment. It repeats the last state of the older segments, so that they can be deleted.
+ * The first block of a segment. It repeats the final state of the older segments, so that they can be deleted.
  *
- * <p>All later formats keep the position of magic number, version and checksum.
+ * <p>All future formats must keep the magic number, version and checksum at the same positions.
  *
- * @param number increases by one from segment to segment
+ * @param number the segment number, which increases by one from segment to segment
  * @param bytes the length of the file, which never changes
  * @param firstIndex the index of the next entry when the segment was created
  * @param hardState term and vote at that time
@@ -34,7 +34,7 @@ record SegmentHeader(long number, int bytes, long firstIndex, HardState hardStat
         return block;
     }
 
-    /** Decodes the header of the file that should contain the segment of this number. */
+    /** Decodes and verifies the header of a file that is expected to contain the segment with this number. */
     static SegmentHeader decode(String file, long number, byte[] data) {
         if (data.length < SegmentBlock.BYTES) {
             throw new DamagedException(file, data.length, "the file ends within its header");

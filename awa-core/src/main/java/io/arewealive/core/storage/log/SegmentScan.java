@@ -8,20 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The content of a segment file, and whether its end is torn.
+ * The result of scanning a segment file: its records, and whether it has a torn tail.
  *
- * <p>A segment is filled with zeros and synced before it gets its name, and a batch is written only after the previous one was synced.
- * After the last synced batch, a crash can therefore leave only a part of <em>one</em> batch: some of its blocks, with the others still
- * zero. A torn tail is exactly this: at least one block of the batch is blank, and all others up to the end of the file are blank or valid
- * blocks of the same batch. It was never synced, so nothing in it was ever acknowledged.
+ * <p>A segment is filled with zeros and synced before it gets its name, and a batch is written only after the previous
+ * batch was synced. After the last synced batch, a crash can therefore leave only a part of <em>one</em> batch: some of
+ * its blocks are written, and the others are still zero. This defines a torn tail: at least one block of the batch is
+ * blank, and all other blocks up to the end of the file are blank or are valid blocks of the same batch. Such a batch
+ * was never synced, so nothing in it was acknowledged.
  *
- * <p>Anything else is damage: an invalid block (disks write blocks atomically), a block of a second batch after an incomplete one (which
- * must have been synced), a batch that does not start with its first block, or a file of another length.
+ * <p>Anything else is damage: an invalid block (disks write blocks atomically), a block of a second batch after an
+ * incomplete batch (which must then have been synced), a batch that does not start with its first block, or a wrong
+ * file length.
  *
  * @param header the header of the segment
  * @param records all records of complete batches
- * @param end the first block after these batches
- * @param torn how many blocks after them must be blanked; 0 if the end is clean
+ * @param end the first block after the complete batches
+ * @param torn the length of the torn tail in blocks, which must be zeroed; 0 if there is no torn tail
  * @param sealed whether the log continues in the next segment
  */
 record SegmentScan(SegmentHeader header, List<LogRecord> records, int end, int torn, boolean sealed) {
@@ -81,8 +83,8 @@ record SegmentScan(SegmentHeader header, List<LogRecord> records, int end, int t
         }
 
         /**
-         * Verifies that everything after the complete batches is blank or left over from one batch. Returns the length of these remains in
-         * blocks.
+         * Verifies that everything after the complete batches is blank or left over from a single batch. Returns the
+         * length of this torn tail in blocks.
          */
         private int torn() {
             int torn = 0;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * The segment files. Batches are appended to the last one, and the oldest files are deleted.
+ * Manages the segment files: appends batches to the last segment, and deletes the oldest segments.
  *
- * <p>The next file is created under a temporary name, filled with zeros, synced and renamed, and the directory is synced. Then the old file
- * is sealed and synced, and only then does the next one receive batches. A missing file is therefore detected, even the last one, and a
- * batch never changes the length of a file.
+ * <p>At a rollover, the next file is created under a temporary name, filled with zeros, synced and renamed, and the
+ * directory is synced. The old file is then sealed and synced, and only after that does the next file receive batches.
+ * Recovery can therefore detect any missing file, even the last file, and a batch never changes the length of a file.
  */
 final class Segments {
 
@@ -43,10 +43,13 @@ final class Segments {
         }
     }
 
-    /** Writes a batch with one sync. {@code before} is the state of the log without it, for the header of a new file. */
+    /**
+     * Writes a batch with one sync. {@code before} is the log state before the batch, which goes into the header if a
+     * new segment is needed.
+     */
     void append(Bytes batch, LogState before) throws IOException {
         int count = SegmentBlock.blockCount(batch.length());
-        if (end + count + 1 > last().bytes() / SegmentBlock.BYTES) { // one block is always reserved for the seal
+        if (end + count + 1 > last().bytes() / SegmentBlock.BYTES) { // reserve one block for the seal
             roll(count, before);
         }
         SegmentHeader active = last();
@@ -55,7 +58,10 @@ final class Segments {
         syncs++;
     }
 
-    /** Writes a segment with these contents, the rest of it blank; durable when this returns. */
+    /**
+     * Atomically creates or replaces a segment file with these contents, padded with zeros. The file is durable when
+     * this method returns.
+     */
     void put(SegmentHeader segment, byte[] contents) throws IOException {
         AtomicFile.create(disk, UNFINISHED, LogRecovery.segmentName(segment.number()), file -> {
             disk.write(file, 0, contents, 0, contents.length);
@@ -65,11 +71,13 @@ final class Segments {
         });
     }
 
-    /** Deletes the files that contain nothing after this index. */
+    /**
+     * Deletes the oldest segments as long as they contain no entry after this index. The last segment is always kept.
+     */
     void deleteThrough(long index) throws IOException {
         while (segments.size() > 1 && segments.get(1).firstIndex() - 1 <= index) {
             disk.delete(LogRecovery.segmentName(segments.get(0).number()));
-            disk.forceDirectory(); // one by one, so that a crash cannot leave a gap
+            disk.forceDirectory(); // after each deletion, so that a crash cannot leave a gap
             segments.remove(0);
         }
     }
@@ -113,7 +121,7 @@ final class Segments {
     }
 
     private String nameOf(SegmentHeader segment) {
-        if (named != segment.number()) { // it is nearly always the same segment
+        if (named != segment.number()) { // cached, because it is nearly always the same segment
             named = segment.number();
             name = LogRecovery.segmentName(named);
         }

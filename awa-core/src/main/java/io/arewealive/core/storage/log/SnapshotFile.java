@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A snapshot on disk: a header of 4096 bytes, then the data in pieces of 64 KiB, each after its CRC-32C, so that parts can be read and
- * verified separately.
+ * A snapshot file: a 4096-byte header followed by the data in pieces of 64 KiB. Each piece is preceded by its CRC-32C,
+ * so that pieces can be read and verified separately.
  *
- * <p>The file is written under a temporary name, synced and then renamed. Under its own name it is therefore complete or damaged, never
- * partially written.
+ * <p>The file is written under a temporary name, synced and then renamed. A file with its final name is therefore
+ * either complete or damaged, never partially written.
  *
  * @param name the name of the file
  * @param meta the metadata of the snapshot
@@ -38,7 +38,7 @@ record SnapshotFile(String name, SnapshotMeta meta, long dataBytes) {
         return PREFIX + String.format(Locale.ROOT, "%020d", index);
     }
 
-    /** Writes a snapshot. Contents and name are durable when this returns. */
+    /** Writes a snapshot file. Its contents and name are durable when this method returns. */
     static SnapshotFile write(Disk disk, SnapshotMeta meta, Bytes data) throws IOException {
         SnapshotFile snapshot = new SnapshotFile(nameOf(meta.index()), meta, data.length());
         AtomicFile.create(disk, UNFINISHED, snapshot.name, file -> snapshot.write(disk, file, data));

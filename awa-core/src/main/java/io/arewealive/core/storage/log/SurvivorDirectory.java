@@ -11,10 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The data directory of a stopped node that is to continue without a quorum (forced recovery).
+ * The data directory of a stopped node during a forced recovery, which lets the node continue without a quorum.
  *
- * <p>Reading changes no content. The recovery writes a new log next to the current one and then makes the identity refer to it atomically.
- * Before that the node is unchanged; afterwards the former log still exists unchanged, but is no longer used.
+ * <p>Reading changes no file content. The recovery writes a new log next to the current log, and then atomically
+ * switches the identity file to the new log. Until that switch, the node is unchanged. Afterwards, the previous log
+ * remains on disk, unchanged and unused.
  */
 public final class SurvivorDirectory implements AutoCloseable {
 
@@ -36,7 +37,8 @@ public final class SurvivorDirectory implements AutoCloseable {
     /**
      * Locks the directory and reads it.
      *
-     * @throws StartException if a server uses the directory, or it contains no node or is damaged; nothing was changed
+     * @throws StartException if the directory is in use by a server, contains no node, or is damaged; nothing was
+     *     changed
      */
     public static SurvivorDirectory open(Path directory) {
         if (!Files.isRegularFile(directory.resolve(IdentityFile.NAME))) {
@@ -69,20 +71,21 @@ public final class SurvivorDirectory implements AutoCloseable {
         return file.identity();
     }
 
-    /** Returns the state in its log. */
+    /** Returns the state that was recovered from the node's log. */
     public RecoveredState recovered() {
         return recovered;
     }
 
-    /** Returns the directory of its log. */
+    /** Returns the directory of the node's log. */
     public Path log() throws IOException {
         return LogDirectories.of(directory, identity().epoch());
     }
 
     /**
-     * Continues in a new epoch that starts with this snapshot; durable when this returns.
+     * Switches the node to a new epoch whose log starts with this snapshot. The switch is durable when this method
+     * returns.
      *
-     * @throws StartException if it could not be written; the node is then unchanged
+     * @throws StartException if the new epoch could not be written; the node is then unchanged
      */
     public void continueIn(Epoch epoch, SnapshotMeta meta, Bytes data) {
         try {

@@ -12,19 +12,28 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Makes all nodes test the database's limit of connections while the pool of this application cannot grow, and reports that limit. The nodes would
- * otherwise notice it only at their next renewal, by which time the application's wait has failed.
+ * Reports that the database has reached its connection limit, and asks all nodes to test for that limit while this
+ * application's pool cannot grow.
+ *
+ * <p>Without this request, a node would notice the limit only when it next renews its dedicated connection. By then,
+ * the application's wait for a connection would have timed out.
  */
 public final class ConnectionLimit {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final String TOPIC = "awa.connection-limit";
 
-    /** Longer than a pool needs to replace a connection. */
+    /**
+     * How long the pool must lack connections before the first request is sent. This is longer than a pool needs to
+     * replace a connection.
+     */
     private static final Duration DELAY = Duration.ofSeconds(1);
 
     private static final Duration REPETITION = Duration.ofSeconds(5);
 
-    /** By this time, all nodes that can have given way, and the pool has tried again. */
+    /**
+     * How long the pool must lack connections before the problem becomes a warning. By then, all nodes that can release
+     * their dedicated connection have done so, and the pool has retried.
+     */
     private static final Duration WARNING_DELAY = Duration.ofSeconds(20);
 
     private final Threads threads;
@@ -32,7 +41,7 @@ public final class ConnectionLimit {
     private final Requests requests;
     private volatile Optional<Problem> problem = Optional.empty();
 
-    // accessed by the loop only
+    // accessed only by the node's event loop
     private OptionalLong lacksSinceNanos = OptionalLong.empty();
     private long nextRequestNanos;
 
@@ -46,7 +55,10 @@ public final class ConnectionLimit {
         });
     }
 
-    /** Called by the loop with each snapshot. Does not block. */
+    /**
+     * Sends a request if one is due, and updates the problem. Called by the event loop for each status snapshot. Does
+     * not block.
+     */
     public void update() {
         long now = threads.nowNanos();
         if (pools.stream().noneMatch(HostConnections::poolLacksConnections)) {

@@ -7,15 +7,18 @@ import javax.sql.DataSource;
 /** Provides a connection for a few statements. */
 public interface Connections {
 
-    /** A task that uses a connection, and leaves no transaction open unless it fails. */
+    /** A task that uses a connection. A task that succeeds must not leave a transaction open. */
     interface Work<T> {
         T with(LimitedConnection connection) throws SQLException;
     }
 
-    /** Runs a task, which is the only user of its connection. */
+    /** Runs a task with exclusive use of a connection. */
     <T> T use(Work<T> work) throws SQLException;
 
-    /** Borrows a connection for each task, and returns it as it was. */
+    /**
+     * Returns an instance that borrows a connection for each task, and afterwards returns the connection with its
+     * original settings.
+     */
     static Connections borrowedFrom(DataSource source) {
         return new Connections() {
             @Override

@@ -12,11 +12,11 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 /**
- * A running pool of HikariCP. That is no dependency of AWA, so its public methods are called by reflection.
+ * A running HikariCP pool. AWA does not depend on HikariCP, so it calls the pool's public methods by reflection.
  *
  * @param type the class {@code HikariDataSource}
- * @param config the instance of that class
- * @param pool its {@code HikariPoolMXBean}
+ * @param config the {@code HikariDataSource} instance
+ * @param pool the instance's {@code HikariPoolMXBean}
  */
 record HikariPool(Class<?> type, Object config, Object pool) {
     private static final int SUSPENDED = 1;
@@ -28,19 +28,22 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         }
     }
 
-    /** Returns the class {@code HikariDataSource}, if the application has it. */
+    /** Returns the class {@code HikariDataSource}; empty if it is not on the application's class path. */
     static Optional<Class<?>> typeFor(DataSource source) {
         for (Class<?> known : List.of(source.getClass(), HikariPool.class)) {
             try {
                 return Optional.of(Class.forName("com.zaxxer.hikari.HikariDataSource", false, known.getClassLoader()));
             } catch (ClassNotFoundException | LinkageError e) {
-                // the other class loader may have it
+                // try the next class loader
             }
         }
         return Optional.empty();
     }
 
-    /** Returns the pool that a data source is or currently wraps; empty if there is none, or it does not run. */
+    /**
+     * Returns the HikariCP pool behind a data source, which may be a wrapper; empty if there is no such pool or the
+     * pool is not running.
+     */
     static Optional<HikariPool> behind(DataSource source, Class<?> type) {
         try {
             if (!source.isWrapperFor(type)) {
@@ -51,17 +54,19 @@ record HikariPool(Class<?> type, Object config, Object pool) {
                     ? get(type, config, "getHikariPoolMXBean").map(pool -> new HikariPool(type, config, pool))
                     : Optional.empty();
         } catch (SQLException | RuntimeException e) {
-            return Optional.empty(); // a wrapper that does not reveal its pool
+            return Optional.empty(); // a wrapper that does not expose its pool
         }
     }
 
-    /** Returns whether a data source has a pool of this type that has never got a connection. */
+    /**
+     * Returns true if the data source has a HikariCP pool that has not started, and so has never obtained a connection.
+     */
     static boolean isUnstarted(DataSource source, Class<?> type) {
         try {
             return source.isWrapperFor(type)
                     && get(type, source.unwrap(type), "getHikariPoolMXBean").isEmpty();
         } catch (SQLException | RuntimeException e) {
-            return false; // a wrapper that does not reveal its pool
+            return false; // a wrapper that does not expose its pool
         }
     }
 
@@ -77,7 +82,7 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         return count("getActiveConnections") >= maxSize();
     }
 
-    /** Returns whether the application waits for a connection that the pool has yet to open. */
+    /** Returns true if a thread is waiting for a connection while the pool is below its maximum size. */
     boolean needsToGrow() {
         return count("getThreadsAwaitingConnection") > 0 && count("getTotalConnections") < maxSize();
     }
@@ -86,7 +91,7 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         return (int) get(type, config, "getMaximumPoolSize").orElse(Integer.MAX_VALUE);
     }
 
-    /** Returns whether the pool has fewer connections than it wants, even if no thread waits for one yet. */
+    /** Returns true if the pool {@link #needsToGrow} or is below its minimum size, even if no thread is waiting yet. */
     boolean lacksConnections() {
         return needsToGrow()
                 || count("getTotalConnections")
@@ -115,7 +120,7 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         return new Credentials(login.apply("getUsername"), login.apply("getPassword"));
     }
 
-    /** Opens a connection as the pool would now, but outside of it. */
+    /** Opens a connection outside the pool, using the pool's underlying data source. */
     Connection connect(Credentials credentials) throws SQLException {
         var driver = (DataSource) get(pool.getClass(), pool, "getUnwrappedDataSource")
                 .orElseThrow(() -> new SQLException("this version of HikariCP does not expose its driver"));
@@ -125,7 +130,10 @@ record HikariPool(Class<?> type, Object config, Object pool) {
                         credentials.user().get(), credentials.password().orElse(null));
     }
 
-    /** Prepares a connection as the pool prepares its own. */
+    /**
+     * Applies the pool's read-only flag, catalog, schema and init SQL to a connection, as the pool does for its own
+     * connections.
+     */
     void initialize(LimitedConnection connection) throws SQLException {
         connection.setAutoCommit(true);
         if (get(type, config, "isReadOnly").equals(Optional.of(true))) {
@@ -147,7 +155,11 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         }
     }
 
-    /** Short-lived passwords come from a provider, or from a subclass that overrides one of two getters, depending on the version. */
+    /**
+     * Returns the current credentials object; empty if the caller should use {@code getUsername} and
+     * {@code getPassword} instead. Depending on the HikariCP version, short-lived passwords come from a credentials
+     * provider, or from a subclass that overrides {@code getCredentials} or {@code getPassword}.
+     */
     private Optional<Object> providedCredentials() {
         boolean overridesPassword = method(config.getClass(), "getPassword")
                 .filter(getter -> !getter.getDeclaringClass().isAssignableFrom(type))
@@ -166,7 +178,9 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         return (int) get(pool.getClass(), pool, getter).orElse(0);
     }
 
-    /** Returns the result of a getter; empty if it is null, or this version has no such method. */
+    /**
+     * Calls a getter and returns its result; empty if the result is null or this HikariCP version has no such method.
+     */
     private static Optional<Object> get(Class<?> type, Object target, String getter) {
         return method(type, getter).flatMap(method -> call(method, target));
     }

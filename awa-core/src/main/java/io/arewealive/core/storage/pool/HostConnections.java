@@ -19,20 +19,27 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
 /**
- * The connections of a node to one {@code DataSource} of the application: its {@link OwnConnection} beside a pool of HikariCP, and borrowed
- * ones otherwise. It never keeps a connection of the pool, which the application may need completely. Thread-safe.
+ * Provides a node's connections to one {@code DataSource} of the application. With a HikariCP pool, the node can use a
+ * dedicated connection outside the pool ({@link OwnConnection}); otherwise it borrows a connection for each task. It
+ * never keeps a pooled connection, because the application may need the whole pool. Thread-safe.
  */
 public final class HostConnections implements Connections, AutoCloseable {
-    /** The setting that allows a connection outside of the pool. */
+    /** The setting that allows a dedicated connection outside the pool. */
     public static final String SETTING = "awa.datasource.own-connection";
 
-    /** The shortest {@code maxLifetime} that HikariCP accepts. */
+    /** The lifetime of a dedicated connection, which equals the shortest {@code maxLifetime} that HikariCP accepts. */
     public static final Duration LIFETIME = Duration.ofSeconds(30);
 
-    /** After this wait for the pool, a request takes the connection beside it if there is one. Far less than what pauses leader tasks. */
+    /**
+     * How long a request waits for the pool before it takes the dedicated connection, if that is available. This is far
+     * shorter than the delay that pauses leader tasks.
+     */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    /** The network timeout for a pool that might lend a closed connection again. A request is abandoned earlier, but keeps its connection open. */
+    /**
+     * The network timeout for connections from a pool that might hand out a closed connection again. A slow request is
+     * abandoned earlier, but its connection stays open until this timeout.
+     */
     private static final Duration TIMEOUT_WITHOUT_EVICTION = Duration.ofSeconds(30);
 
     private final Threads threads;
@@ -42,17 +49,21 @@ public final class HostConnections implements Connections, AutoCloseable {
     private final PoolWaits waits;
     private final RequestThreads requests;
 
-    /** The state of a borrowed connection. */
+    /**
+     * The session state of a borrowed connection; empty until it has been read. If the pool is wrapped, this state is
+     * copied to the dedicated connection.
+     */
     private volatile Optional<SessionState> session = Optional.empty();
 
-    private volatile Optional<Derived> derived = Optional.empty(); // changed under the lock of this
+    private volatile Optional<Derived> derived = Optional.empty(); // writes guarded by this
     private boolean isClosed; // guarded by this
 
     /**
-     * How connections are obtained.
+     * The options that determine how connections are obtained.
      *
-     * @param subject the subject of problems
-     * @param isNeeded whether the quorum may depend on the next request. Other nodes borrow unless the pool is exhausted
+     * @param subject the subject of the reported problems
+     * @param isNeeded true if the quorum may depend on the next request. Otherwise the node borrows connections, unless
+     *     the pool is exhausted
      * @param masking removes secrets from a message
      */
     public record Options(
@@ -65,7 +76,10 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     private record Derived(HikariPool pool, OwnConnection own) {}
 
-    /** A connection for one task: that of {@code owner}, or else a borrowed one. */
+    /**
+     * A connection for one task: the dedicated connection of {@code owner}, or a borrowed connection if {@code owner}
+     * is empty.
+     */
     private record Taken(LimitedConnection connection, Optional<OwnConnection> owner) {}
 
     public HostConnections(Threads threads, DataSource source, Options options) {
@@ -97,7 +111,7 @@ public final class HostConnections implements Connections, AutoCloseable {
         try {
             return requests.run(connection, work, succeeded -> owner.release(connection, succeeded));
         } catch (SQLException e) {
-            owner.retire(connection); // an abandoned task has not released it yet
+            owner.retire(connection); // an abandoned task may still hold the connection
             throw e;
         }
     }
@@ -107,22 +121,32 @@ public final class HostConnections implements Connections, AutoCloseable {
         return waits.problem();
     }
 
-    /** Returns the refusal that has shown that the database is at its limit of connections. */
+    /**
+     * Returns the message of the login failure that revealed the database's connection limit; see
+     * {@link OwnConnection#limit}.
+     */
     public Optional<String> limit() {
         return derived.flatMap(each -> each.own().limit()).map(this::describe);
     }
 
-    /** Returns whether the pool has fewer connections than it wants. Does not block. */
+    /** Returns true if the pool needs to grow or is below its minimum size. Does not block. */
     public boolean poolLacksConnections() {
         return derived.filter(each -> each.pool().lacksConnections()).isPresent();
     }
 
-    /** Has the connection beside the pool closed if the database is at its limit, and this node can borrow instead. Does not block. */
+    /**
+     * Starts a test of the database's connection limit. The dedicated connection is closed if the limit has been
+     * reached and this node can borrow instead. Does not block.
+     */
     public void testLimit() {
         derived.ifPresent(each -> each.own().testLimit());
     }
 
-    /** @param isLate whether the pool has already kept this request waiting */
+    /**
+     * Takes the dedicated connection; empty if the request should borrow from the pool instead.
+     *
+     * @param isLate true if this request has already been waiting for the pool
+     */
     private Optional<Taken> takeOwn(boolean isLate) throws SQLException {
         Optional<Derived> found = derive();
         if (found.isEmpty()) {
@@ -137,14 +161,14 @@ public final class HostConnections implements Connections, AutoCloseable {
             demand(found.get());
         }
         if (pool.allowsSuspension() && !poolWouldWait && !isLate) {
-            return Optional
-                    .empty(); // a short suspension may have passed unnoticed, and led the pool to another database
+            // Prefer the pool: it may have been suspended briefly, unnoticed, and switched to another database.
+            return Optional.empty();
         }
         try {
             Optional<LimitedConnection> taken = own.take(poolWouldWait && !isLate);
             Optional<SQLException> down = own.outage();
             if (taken.isEmpty() && poolWouldWait && !isLate && down.isPresent() && wantsOwn(pool)) {
-                // Waiting in the queue of the pool would outlast the return of the database.
+                // Fail now, because a wait in the pool's queue would continue even after the database is back.
                 throw new SQLException(down.get().getMessage(), down.get().getSQLState(), down.get());
             }
             return taken.map(connection -> new Taken(connection, Optional.of(own)));
@@ -154,7 +178,10 @@ public final class HostConnections implements Connections, AutoCloseable {
         }
     }
 
-    /** A pool that has not started waits for the database, not for the application. */
+    /**
+     * Borrows a connection and measures the wait. A wait for a pool that has not started is not reported, because its
+     * cause is the database, not the application's load.
+     */
     private Taken borrow() throws SQLException {
         boolean isUnstarted = derived.isEmpty()
                 && hikari.filter(type -> HikariPool.isUnstarted(source, type)).isPresent();
@@ -162,9 +189,13 @@ public final class HostConnections implements Connections, AutoCloseable {
                 this::awaitConnection, () -> isUnstarted && derived.isEmpty() ? Optional.empty() : describeWait());
     }
 
-    /** Waits for the pool, and for the connection beside it: the application may have taken the last idle one a moment ago. */
+    /**
+     * Waits for a pooled connection or the dedicated connection, whichever becomes available first. The application may
+     * have taken the pool's last idle connection a moment ago.
+     */
     private Taken awaitConnection() throws SQLException {
-        if (!threads.owns(Thread.currentThread())) { // the pool might enlist the connection in the caller's transaction
+        // Never borrow on an application thread: the pool might enlist the connection in the caller's transaction.
+        if (!threads.owns(Thread.currentThread())) {
             resolveSource();
         } else if (hikari.isEmpty() || !options.allowsOwn()) {
             return borrowed(source.getConnection());
@@ -179,12 +210,15 @@ public final class HostConnections implements Connections, AutoCloseable {
         }
     }
 
-    /** A proxy may create its pool at the first call, under a lock that the starting application holds. */
+    /**
+     * Calls the data source on the current thread, so that a lazy proxy is initialized there. Such a proxy may create
+     * its pool at the first call, under a lock that the starting application holds.
+     */
     private void resolveSource() {
         try {
             boolean unused = source.isWrapperFor(DataSource.class);
         } catch (SQLException | RuntimeException | AbstractMethodError e) {
-            // The request for a connection reports what matters.
+            // Ignored: the following request for a connection reports any real problem.
         }
     }
 
@@ -201,8 +235,8 @@ public final class HostConnections implements Connections, AutoCloseable {
                         || ownFailure()
                                 .filter(e -> LoginFailure.of(e) != LoginFailure.LIMIT)
                                 .isPresent())) {
-            derive().ifPresent(
-                            started -> learnSession(borrowed, started)); // the first request may have started the pool
+            // Look up the pool again, because the first request may have started it.
+            derive().ifPresent(started -> learnSession(borrowed, started));
         }
         return work.with(borrowed);
     }
@@ -238,7 +272,10 @@ public final class HostConnections implements Connections, AutoCloseable {
         return !source.getClass().equals(pool.type());
     }
 
-    /** Follows a data source that routes to another pool, replaces its pool, suspends it, or is closed. */
+    /**
+     * Returns the current pool with its dedicated connection. The dedicated connection is closed, and replaced if
+     * possible, when the data source routes to another pool, replaces or suspends its pool, or is closed.
+     */
     private Optional<Derived> derive() {
         Optional<HikariPool> pool = currentPool().filter(each -> !each.isSuspended());
         synchronized (this) {

@@ -7,20 +7,23 @@ import java.util.Set;
 enum LoginFailure {
     /** The server is down or starting. */
     UNREACHABLE,
-    /** The server, the database or the user has all the connections that it may have. */
+    /** The connection limit of the server, the database or the user has been reached. */
     LIMIT,
-    /** The user or the password is wrong, or may not log in. */
+    /** The user name or password is wrong, or the user is not allowed to log in. */
     AUTHORIZATION,
     OTHER;
 
     private static final Set<String> UNREACHABLE_STATES = Set.of("08000", "08001", "08006", "08S01", "57P03");
 
-    /** Wrong credentials; and in PostgreSQL a missing right, a missing database, and one that allows no connections. */
+    /**
+     * The SQL state prefixes for wrong credentials and, on PostgreSQL, for a missing privilege, a missing database, and
+     * a database that allows no connections.
+     */
     private static final Set<String> DENIAL_STATES = Set.of("28", "42501", "3D000", "55000");
 
     private static final String LIMIT_STATE = "53300";
 
-    /** The limits of MySQL and MariaDB have no SQL state of their own. */
+    /** The MySQL and MariaDB error codes for connection limits, which have no specific SQL state. */
     private static final Set<Integer> LIMIT_CODES = Set.of(1040, 1203, 1226);
 
     static LoginFailure of(SQLException e) {

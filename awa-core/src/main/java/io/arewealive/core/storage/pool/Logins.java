@@ -13,15 +13,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Limits the wait for a login. A driver may wait for ever for a server that hangs, also after a failover has provided another one. Used by one
- * thread at a time.
+ * Opens connections with a login timeout. A driver may otherwise wait forever for a hung server, even after a failover
+ * to another server. Used by one thread at a time.
  */
 final class Logins {
 
-    /** The SQL state of a server that cannot be reached. */
+    /** The SQL state for an unreachable server. */
     private static final String NO_CONNECTION = "08001";
 
-    /** Doubles with each login that is still pending, so that a slow one succeeds in the end. */
+    /**
+     * The base login timeout. It doubles with each login that is still pending, so that a slow login eventually
+     * succeeds.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final int MAX_PENDING = 8;
@@ -52,7 +55,7 @@ final class Logins {
         } catch (OutOfMemoryError e) {
             throw new SQLException("no thread can be started for a login", e);
         } catch (TimeoutException e) {
-            // the login closes its connection if it still gets one
+            // If the login succeeds later, its thread closes the connection.
         }
         result.cancel(false);
         if (result.isCompletedExceptionally()) {

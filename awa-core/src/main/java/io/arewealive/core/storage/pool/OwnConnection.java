@@ -12,12 +12,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * One connection outside of the application's pool. The thread {@code awa-connection} opens and renews it, so that no request waits for a
- * slow login, and ends together with it when it is no longer demanded. Thread-safe.
+ * A dedicated connection outside the application's pool. The thread {@code awa-connection} opens and renews the
+ * connection, so that no request waits for a slow login. When demand stops, the thread closes the connection and exits.
+ * Thread-safe.
  *
- * <p>A renewal opens the new connection beside the former one, and so shows whether the database has one to spare. If not, this may be the
- * connection that an application needs, and it is closed if {@link #mayGiveWay} allows that. Until a renewal succeeds again, it is opened only
- * when the pool has none to lend.
+ * <p>A renewal opens the new connection before it closes the old connection, and so tests whether the database has a
+ * connection to spare. If the database is at its connection limit, an application may need the slot that the dedicated
+ * connection occupies. The dedicated connection is then closed if {@link #mayGiveWay} allows it. Until a renewal
+ * succeeds again, the connection is reopened only when the pool has no idle connection.
  */
 final class OwnConnection implements AutoCloseable {
     private static final long MAX_WAIT_NANOS = LoginLimits.RESPONSE_TIMEOUT.toNanos();
@@ -25,7 +27,7 @@ final class OwnConnection implements AutoCloseable {
     private static final Duration MIN_RECONNECT_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_RECONNECT_PAUSE = Duration.ofSeconds(2);
 
-    /** The pause between two attempts to reconnect is the duration of the outage divided by this. */
+    /** The pause between two reconnect attempts is the duration of the outage so far, divided by this number. */
     private static final int OUTAGE_PER_PAUSE = 20;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
@@ -50,15 +52,17 @@ final class OwnConnection implements AutoCloseable {
     private boolean hasGivenWay;
     private boolean isTesting;
 
-    /** Whether the pool of an instance has lacked a connection at the present limit. */
+    /** True if the pool of any instance has lacked a connection since the connection limit was reached. */
     private boolean isContended;
 
     private long attemptNanos;
 
-    /** The refusal that has shown that the database has no connection to spare. */
+    /** The login failure that showed that the database is at its connection limit. */
     private Optional<SQLException> limit = Optional.empty();
 
-    /** When the connection was last taken or released, or its opening began. */
+    /**
+     * When the connection was last taken, released or replaced, or when opening began while there was no connection.
+     */
     private long changedNanos;
 
     private OptionalLong outageSinceNanos = OptionalLong.empty();
@@ -75,7 +79,10 @@ final class OwnConnection implements AutoCloseable {
         this.lifetime = lifetime;
     }
 
-    /** Has the connection opened, or renewed once more. */
+    /**
+     * Signals that the connection is needed. Starts the thread that opens the connection, or makes the running thread
+     * renew it once more.
+     */
     synchronized void demand() {
         isDemanded = true;
         if (pool.needsToGrow() && mayGiveWay()) {
@@ -86,14 +93,17 @@ final class OwnConnection implements AutoCloseable {
             try {
                 started.start();
             } catch (OutOfMemoryError e) {
-                return; // the process can start no further thread, so the caller borrows
+                return; // no thread can be started, so the caller borrows instead
             }
             thread = Optional.of(started);
             beginOpening();
         }
     }
 
-    /** Like {@link #demand}, but also takes back a connection that was given up, because the pool has none to lend. */
+    /**
+     * Like {@link #demand}, for a pool that has no idle connection. Also reopens a connection that was given up at the
+     * connection limit.
+     */
     synchronized void demandUrgently() {
         demand();
         if (limit.isPresent() && current.isEmpty() && !isOpening && !mayGiveWay() && (hasGivenWay || mayAttempt())) {
@@ -101,7 +111,10 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    /** Finds out whether the database has a connection to spare, because the pool of an instance lacks one. */
+    /**
+     * Starts an early renewal to test whether the database has a connection to spare. Called when the pool of any
+     * instance lacks a connection.
+     */
     synchronized void testLimit() {
         if (current.isPresent() && mayAttempt()) {
             isTesting = true;
@@ -120,8 +133,11 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Any client of the database can take a connection that was given up. If work depends on it, it is therefore given up only for an instance
-     * that is known to lack one. An application that waits for its own pool to grow comes first unless a lease is at stake.
+     * Returns true if the dedicated connection may be given up at the connection limit.
+     *
+     * <p>Any database client can take the freed slot. If this node can borrow but work depends on its connection, the
+     * connection is therefore given up only when some instance is known to lack a connection. If the local application
+     * is waiting for its pool to grow, the application has priority unless a lease is at stake.
      */
     private synchronized boolean mayGiveWay() {
         if (pool.hasIdleConnection()) {
@@ -131,9 +147,10 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns the connection, which the caller must {@link #release}. One that has been idle is tested first.
+     * Takes the connection, which the caller must {@link #release}; empty if it is not available. A connection that has
+     * been idle is validated first.
      *
-     * @param waits whether to wait a limited time while it is being opened or used
+     * @param waits whether to wait a limited time if the connection is being opened or is in use
      */
     Optional<LimitedConnection> take(boolean waits) throws InterruptedException {
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -158,7 +175,10 @@ final class OwnConnection implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Any failure replaces the connection: after a failover, it may lead to a server that only answers reads. */
+    /**
+     * Makes a taken connection available again. After any failure the connection is replaced instead, because a
+     * failover may have left it connected to a read-only server.
+     */
     void release(LimitedConnection taken, boolean succeeded) {
         synchronized (this) {
             if (succeeded && current.equals(Optional.of(taken))) {
@@ -181,17 +201,23 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    /** Returns the refusal that has shown that the database is at its limit of connections, if that has an effect. */
+    /**
+     * Returns the login failure that revealed the database's connection limit. Returns empty if the limit has no
+     * effect: the dedicated connection is open, work depends on it, and no pool has lacked a connection.
+     */
     synchronized Optional<SQLException> limit() {
         return limit.filter(any -> isContended || current.isEmpty() || dependence.get() == Dependence.NONE);
     }
 
-    /** Returns why there is no connection. */
+    /** Returns the failure of the last login; empty while a connection is open. */
     synchronized Optional<SQLException> failure() {
         return failure.filter(any -> current.isEmpty());
     }
 
-    /** Returns why the database counts as down: it cannot be reached, or a lost connection is not replaced yet. */
+    /**
+     * Returns why the database counts as down: it is unreachable, or a lost connection has not been replaced yet.
+     * Returns empty otherwise.
+     */
     synchronized Optional<SQLException> outage() {
         if (hasConnected && isOpening && current.isEmpty() && failure.isEmpty()) {
             return Optional.of(Logins.unanswered());
@@ -206,7 +232,7 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    /** Returns the time until the next attempt. */
+    /** Tries once to open or renew the connection, and returns the time until the next attempt. */
     private Duration open() {
         try {
             opened(logins.open()).ifPresent(LimitedConnection::discard);
@@ -219,19 +245,23 @@ final class OwnConnection implements AutoCloseable {
                 return lifetime;
             }
             if (kind == LoginFailure.UNREACHABLE && dependence.get() == Dependence.NONE) {
-                // A pooler that pauses answers no login, and waits for the end of this session.
+                // Close the old connection too: a pooler that is being paused answers no logins, and waits for this
+                // session to close.
                 replace(Optional.empty()).ifPresent(LimitedConnection::discard);
             }
             return failed(cause, kind == LoginFailure.UNREACHABLE);
         }
     }
 
-    /** Returns whether a connection that was opened at the limit needs a successful renewal to stay open. */
+    /**
+     * Returns true if the connection was opened at the connection limit and may be given up, so that it stays open only
+     * if an immediate renewal succeeds.
+     */
     private synchronized boolean isOnTrial() {
         return limit.isPresent() && mayGiveWay();
     }
 
-    /** Keeps the former connection, and returns the time until the next attempt. */
+    /** Records a failed login and returns the time until the next attempt. An existing connection is kept. */
     private synchronized Duration failed(SQLException cause, boolean isOutage) {
         OptionalLong since = outageSinceNanos;
         endAttempt(Optional.of(cause));
@@ -248,7 +278,10 @@ final class OwnConnection implements AutoCloseable {
                 Math.max(MIN_RECONNECT_PAUSE.toNanos(), Math.min(pauseNanos, MAX_RECONNECT_PAUSE.toNanos())));
     }
 
-    /** Returns the connection to close. */
+    /**
+     * Records that a login was refused at the connection limit, and gives up the current connection if that is allowed.
+     * Returns the connection that the caller must close.
+     */
     private synchronized Optional<LimitedConnection> refusedAtLimit(SQLException cause) {
         isContended |= isTesting;
         endAttempt(Optional.of(cause));
@@ -257,7 +290,10 @@ final class OwnConnection implements AutoCloseable {
         return hasGivenWay ? replace(Optional.empty()) : Optional.empty();
     }
 
-    /** Returns the connection to close. */
+    /**
+     * Records a successful login and installs the new connection. Returns the connection that the caller must close:
+     * the previous connection, or the new one if this object is closed.
+     */
     private synchronized Optional<LimitedConnection> opened(LimitedConnection next) {
         endAttempt(Optional.empty());
         hasConnected = true;
@@ -305,7 +341,10 @@ final class OwnConnection implements AutoCloseable {
         return false;
     }
 
-    /** Returns the former connection, unless it is in use and will be closed by its release. */
+    /**
+     * Replaces the current connection, and returns the previous connection for the caller to close. Returns empty if
+     * the previous connection is in use, because {@link #release} closes it later.
+     */
     private synchronized Optional<LimitedConnection> replace(Optional<LimitedConnection> next) {
         Optional<LimitedConnection> previous = current.filter(any -> !isTaken);
         current = next;
@@ -321,7 +360,10 @@ final class OwnConnection implements AutoCloseable {
         }
     }
 
-    /** Does not interrupt a login, because that could close the files of an embedded database. */
+    /**
+     * Closes the connection and waits briefly for the thread to exit. A running login is not interrupted, because an
+     * interrupt could close the files of an embedded database.
+     */
     @Override
     public void close() {
         Optional<Thread> ending;

@@ -8,7 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
 
-/** A place in the queue of a pool, which the caller can leave. A connection that arrives after {@link #close} is returned at once. */
+/**
+ * A cancelable request for a pooled connection. A connection that arrives after {@link #close} is returned to the pool
+ * at once.
+ */
 final class PendingBorrow implements AutoCloseable {
     private final CompletableFuture<Connection> result = new CompletableFuture<>();
     private final Future<?> task;
@@ -35,7 +38,10 @@ final class PendingBorrow implements AutoCloseable {
         return connection;
     }
 
-    /** Passes an interruption of the caller on to the wait for the pool. */
+    /**
+     * Cancels the request, or returns an unclaimed connection to the pool. If the caller has been interrupted, the
+     * thread that waits for the pool is interrupted too.
+     */
     @Override
     public void close() {
         if (result.cancel(false)) {
@@ -44,7 +50,7 @@ final class PendingBorrow implements AutoCloseable {
             try {
                 result.join().close();
             } catch (SQLException e) {
-                // it was not used
+                // Ignored, because the connection was never used.
             }
         }
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Logs in with the credentials of a pool. Their provider may call a remote service, so those that have not reached the database are used again for
- * a while. Thread-safe.
+ * Logs in with a pool's credentials. Fetching credentials may call a remote service, so they are reused for a while if
+ * the login failed because the database was unreachable. Thread-safe.
  */
 final class PoolLogin {
     private static final long REUSE_NANOS = Duration.ofSeconds(30).toNanos();
@@ -34,7 +34,7 @@ final class PoolLogin {
             if (LoginFailure.of(e) == LoginFailure.UNREACHABLE) {
                 unused = Optional.of(fetched);
             } else if (earlier.isPresent()) {
-                return connect(); // they may have changed during the outage
+                return connect(); // the credentials may have changed during the outage
             }
             throw e;
         }

@@ -15,19 +15,28 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Reports that AWA waits for the application's pool, which the state machine cannot tell from a database that is down. Thread-safe. */
+/**
+ * Reports a problem when AWA has to wait for the application's pool. The state machine cannot distinguish such a wait
+ * from a database outage. Thread-safe.
+ */
 final class PoolWaits {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** Slightly less than what pauses leader tasks with the default profile. */
+    /**
+     * The duration from which a wait counts as slow. This is slightly less than the delay that pauses leader tasks with
+     * the default profile.
+     */
     private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
 
-    /** A wait of this length is a warning, and so are {@link #MIN_REPEATED} slow ones while the first is shown. */
+    /**
+     * The duration from which a single wait causes a warning. {@link #MIN_REPEATED} slow waits within
+     * {@link #SHOWN_NANOS} also cause a warning.
+     */
     private static final long LONG_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final int MIN_REPEATED = 3;
 
-    /** Long enough for two polls of a console. */
+    /** How long a finished wait is still reported. This is long enough for two polls of a monitoring system. */
     private static final long SHOWN_NANOS = Duration.ofMinutes(2).toNanos();
 
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
@@ -49,14 +58,22 @@ final class PoolWaits {
         T run() throws SQLException;
     }
 
-    /** @param isInspectable whether AWA can tell an exhausted pool from an unreachable database */
+    /**
+     * Creates an instance with no recorded waits.
+     *
+     * @param isInspectable true if AWA can distinguish an exhausted pool from an unreachable database
+     */
     PoolWaits(Threads threads, BooleanSupplier isInspectable) {
         this.threads = threads;
         this.isInspectable = isInspectable;
         this.nextLogNanos = threads.nowNanos();
     }
 
-    /** @param problem describes a long wait; empty if the pool is not its cause */
+    /**
+     * Borrows a connection and records how long that takes.
+     *
+     * @param problem describes a slow wait; empty if the pool is not the cause
+     */
     <T> T measure(Borrowing<T> borrowing, Supplier<Optional<Problem>> problem) throws SQLException {
         var wait = new Wait(threads.nowNanos(), problem);
         boolean isFirst = began(wait);
@@ -72,7 +89,10 @@ final class PoolWaits {
         return !hasTried;
     }
 
-    /** The first request also starts the pool and loads the driver. */
+    /**
+     * Records the end of a wait, and logs a warning if one is due. The first request is not recorded as slow, because
+     * it also starts the pool and loads the driver.
+     */
     private synchronized void ended(Wait wait, boolean isFirst) {
         waits.remove(wait);
         hasTried = true;
@@ -106,8 +126,9 @@ final class PoolWaits {
     }
 
     /**
-     * A single short wait, as in a busy moment of the application, is only information. So is a finished wait for a pool that AWA cannot
-     * inspect, because a network outage may have caused it.
+     * Returns the problem for a current or recent slow wait. A single short wait, such as during a load peak of the
+     * application, is only informational. So is a finished wait for a pool that AWA cannot inspect, because a network
+     * outage may have caused it.
      */
     synchronized Optional<Problem> problem() {
         long now = threads.nowNanos();

@@ -17,9 +17,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Calls drivers and pools on the threads {@code awa-jdbc}, so that the caller's wait is limited whatever they do. Thread-safe.
+ * Calls JDBC drivers and pools on the {@code awa-jdbc} threads, so that the caller's wait is limited even if a call
+ * hangs. Thread-safe.
  *
- * <p>These threads are not interrupted while they use a connection, because that could close the files of an embedded database.
+ * <p>These threads are not interrupted while they use a connection, because an interrupt could close the files of an
+ * embedded database.
  */
 final class RequestThreads implements AutoCloseable {
     private static final String CONNECTION_FAILURE = "08006";
@@ -27,7 +29,7 @@ final class RequestThreads implements AutoCloseable {
     private static final int MAX_THREADS = 16;
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
-    /** The time limit is counted in these steps, so that a pause of this process does not count. */
+    /** The timeout is counted in steps of this length, so that a pause of this process does not count toward it. */
     private static final Duration STEP = Duration.ofMillis(100);
 
     private final ElasticExecutor executor;
@@ -39,7 +41,8 @@ final class RequestThreads implements AutoCloseable {
     /**
      * Runs a task, and abandons it if one of its requests gets no response in time.
      *
-     * @param release returns the connection when the task has ended, however late; receives whether it has succeeded
+     * @param release releases the connection when the task finishes, even if the task was abandoned; its argument is
+     *     true if the task succeeded
      */
     <T> T run(LimitedConnection connection, Connections.Work<T> work, Consumer<Boolean> release) throws SQLException {
         Future<T> result;
@@ -69,7 +72,10 @@ final class RequestThreads implements AutoCloseable {
         }
     }
 
-    /** PostgreSQL reports the time limit of a statement as a request of the user. */
+    /**
+     * Adds the likely cause to the error for a canceled statement. PostgreSQL reports a statement timeout as a
+     * cancellation by the user.
+     */
     private static SQLException explained(SQLException e) {
         return CANCELLED.equals(e.getSQLState())
                 ? new SQLException(
@@ -108,7 +114,7 @@ final class RequestThreads implements AutoCloseable {
         }
     }
 
-    /** Returns a result, or throws its failure; empty if there is none yet. */
+    /** Waits for a result and returns it, or throws the task's exception. Returns empty after the timeout. */
     static <T> Optional<T> await(Future<T> result, Duration timeout) throws SQLException {
         try {
             return Optional.of(result.get(timeout.toNanos(), TimeUnit.NANOSECONDS));

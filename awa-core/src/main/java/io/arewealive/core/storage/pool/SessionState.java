@@ -10,11 +10,12 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * What decides which table a name refers to, and whether it may be written. A wrapper of a pool may set it on each connection that it lends.
+ * The session settings that determine which table a name refers to, and whether the table is writable. A wrapper around
+ * a pool may set them on each connection that it hands out.
  *
- * @param url the URL without its parameters
- * @param schema in PostgreSQL, the whole search path
- * @param role the result of {@code SET ROLE} in PostgreSQL; otherwise empty
+ * @param url the JDBC URL without its parameters
+ * @param schema the current schema; on PostgreSQL, the whole search path
+ * @param role the role selected with {@code SET ROLE} on PostgreSQL; otherwise empty
  */
 record SessionState(String url, String catalog, String schema, String role, boolean isReadOnly) {
     private static final Pattern SINGLE_CONNECTION = Pattern.compile("jdbc:(sqlite:.*|duckdb:.*|h2:mem:)");
@@ -35,12 +36,15 @@ record SessionState(String url, String catalog, String schema, String role, bool
         }
     }
 
-    /** Returns false if a further connection would have a database of its own, or lock out those of the application. */
+    /**
+     * Returns false if an additional connection would get a separate database, or would lock out the application's
+     * connections.
+     */
     boolean allowsFurtherConnection() {
         return !SINGLE_CONNECTION.matcher(url).matches();
     }
 
-    /** Gives a connection this state, or fails. */
+    /** Applies this state to a connection, and throws if the connection's state still differs afterwards. */
     void applyTo(LimitedConnection connection) throws SQLException {
         SessionState found = of(connection);
         if (equals(found)) {

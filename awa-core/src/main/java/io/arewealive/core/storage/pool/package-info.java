@@ -1,4 +1,4 @@
-/** Connections to the database of the host application that do not depend on the load of its pool. */
+/** Provides connections to the host application's database, independently of the load on the application's pool. */
 @NullMarked
 package io.arewealive.core.storage.pool;
 

@@ -20,7 +20,8 @@ import java.util.UUID;
 /**
  * A tie-breaker in a row of the table {@code awa_witness} of any SQL database. The table is created if it is missing.
  *
- * <p>An update selects the row by the number of the previous record, so that only one of two concurrent writers succeeds.
+ * <p>An update is conditional on the number of the previous record, so that only one of two concurrent writers
+ * succeeds.
  */
 final class DatabaseTieBreaker implements TieBreaker {
 
@@ -49,7 +50,7 @@ final class DatabaseTieBreaker implements TieBreaker {
             if (isFresh) {
                 throw e;
             }
-            // The open connection had ended while it was not used.
+            // The kept connection may have been closed while it was idle, so retry once on a new connection.
             return use(connection -> readOrMark(connection, clusterId));
         }
     }
@@ -71,7 +72,7 @@ final class DatabaseTieBreaker implements TieBreaker {
                 insert.setLong(2, TieBreaker.newMark());
                 insert.executeUpdate();
             } catch (SQLException e) {
-                connection.endTransaction(false); // the other node may have inserted it
+                connection.endTransaction(false); // the other node may have inserted the row
             }
             connection.endTransaction(true);
             found = find(connection, clusterId);
@@ -97,7 +98,7 @@ final class DatabaseTieBreaker implements TieBreaker {
                             "keep only one row, with the highest record_number; then "
                                     + KEY.repair(connection.product(), ""));
                 }
-                connection.endTransaction(true); // otherwise the next read would see the same data again
+                connection.endTransaction(true); // End the transaction, or the next read would see the same data again.
                 return found;
             }
         }

@@ -18,20 +18,23 @@ import java.util.stream.Stream;
 /**
  * A tie-breaker in a directory that both nodes mount.
  *
- * <p>Each record is a file of its own, {@code awa-CLUSTER-ID.NUMBER}. It is written completely under a temporary name and then linked to
- * its own name, which fails if that exists. This is atomic on NFS too, where locks and exclusive creation have not always been. Number 0
- * contains the mark of the directory.
+ * <p>Each record is a separate file, {@code awa-CLUSTER-ID.NUMBER}. The file is written completely under a temporary
+ * name and then hard-linked to its final name, which fails if that name exists. Linking is atomic on NFS too, whereas
+ * locks and exclusive creation have not always been. File number 0 contains the directory's mark.
  */
 final class DirectoryTieBreaker implements TieBreaker {
 
-    /** How many records are kept. A node that was offline while more were written recognizes that by the newest one. */
+    /**
+     * The number of record files that are kept. A node that was offline while more records were written detects this
+     * from the number of the newest file.
+     */
     private static final int MAX_RECORDS = 1_000;
 
     private final Path directory;
 
     /**
-     * Creates a tie-breaker in an existing directory. It is never created here: on a host where nothing is mounted it would be a different
-     * one.
+     * Creates a tie-breaker in an existing directory. This class never creates the directory: on a host where the share
+     * is not mounted, that would create a separate tie-breaker.
      */
     DirectoryTieBreaker(Path directory) {
         this.directory = directory;
@@ -91,9 +94,8 @@ final class DirectoryTieBreaker implements TieBreaker {
             Directories.sync(directory);
             return true;
         } catch (FileAlreadyExistsException e) {
-            return Files.exists(temporary)
-                    && Files.isSameFile(
-                            temporary, target); // the response of a file server may be lost, and the call be repeated
+            // The link may be this call's own, if the file server's response was lost and the request repeated.
+            return Files.exists(temporary) && Files.isSameFile(temporary, target);
         } finally {
             BusyFiles.deleteIfExists(temporary);
         }

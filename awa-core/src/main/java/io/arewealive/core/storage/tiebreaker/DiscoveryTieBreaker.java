@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A tie-breaker in a row of the discovery table. The revision of the row is the number of the record plus one. */
+/** A tie-breaker in a row of the discovery table. The row's revision is the record number plus one. */
 record DiscoveryTieBreaker(DiscoveryTable table) implements TieBreaker {
     @Override
     public Reading read(UUID clusterId) throws SQLException {

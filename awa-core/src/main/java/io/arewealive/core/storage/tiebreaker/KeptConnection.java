@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that belongs to no pool, and stays open until it fails. Used by one thread at a time. */
+/** An unpooled connection that stays open until a task fails. Used by one thread at a time. */
 final class KeptConnection implements Connections {
     private final Opener opener;
     private @Nullable LimitedConnection open;

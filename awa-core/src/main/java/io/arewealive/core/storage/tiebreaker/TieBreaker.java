@@ -5,35 +5,39 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Stores the tie-breaker record of a two-node cluster at a place outside the cluster, one record for each cluster.
+ * Stores the tie-breaker record of a two-node cluster at a location outside the cluster, one record for each cluster.
  *
- * <p>All methods may block, and throw any exception if the place cannot be reached or does not respond; the outcome of a write is then
- * unknown. Called by one thread at a time.
+ * <p>All methods may block, and may throw any exception if the location is unreachable or does not respond; the outcome
+ * of a write is then unknown. Called by one thread at a time.
  */
 public interface TieBreaker extends AutoCloseable {
 
     /**
-     * The content of the place.
+     * The result of reading a tie-breaker.
      *
      * @param record the current record; empty if there is none
-     * @param mark a random number that was created with the place: two nodes that read the same number use the same place
+     * @param mark a random number that was generated on first use of the location; two nodes that read the same mark
+     *     use the same tie-breaker
      */
     record Reading(Optional<TieBreakerRecord> record, long mark) {}
 
-    /** Reads the record, and creates the mark if the place is new. */
+    /** Reads the record, and creates the mark if the location is used for the first time. */
     Reading read(UUID clusterId) throws Exception;
 
     /**
-     * Replaces the record with the previous number by this one.
+     * Stores {@code next} if the current record has the preceding number (compare-and-set).
      *
-     * @return false if there was no such record; then nothing has changed
+     * @return false if the current record has another number; nothing has changed in that case
      */
     boolean write(UUID clusterId, TieBreakerRecord next) throws Exception;
 
     @Override
     void close();
 
-    /** Returns a random mark for a new place. It is greater than 1, which has a special meaning in {@code TieBreakerPlace}. */
+    /**
+     * Returns a random mark for a new tie-breaker. The mark is greater than 1, because 0 and 1 have special meanings in
+     * {@code TieBreakerPlace}.
+     */
     static long newMark() {
         return UUID.randomUUID().getLeastSignificantBits() >>> 2 | 2;
     }

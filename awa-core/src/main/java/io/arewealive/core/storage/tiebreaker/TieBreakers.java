@@ -20,7 +20,7 @@ public final class TieBreakers {
         return new DirectoryTieBreaker(directory);
     }
 
-    /** Returns a tie-breaker in the table through which the nodes find each other. */
+    /** Returns a tie-breaker in the discovery table. */
     public static TieBreaker in(DiscoveryTable table) {
         return new DiscoveryTieBreaker(table);
     }
@@ -31,9 +31,10 @@ public final class TieBreakers {
     }
 
     /**
-     * Returns a tie-breaker in any database whose JDBC driver is on the class path. A connection stays open.
+     * Returns a tie-breaker in any database whose JDBC driver is on the class path. The tie-breaker keeps one
+     * connection open.
      *
-     * @param url {@code jdbc:…}
+     * @param url the JDBC URL
      */
     public static TieBreaker in(String url, Optional<String> user, Optional<String> password) {
         Properties login = LoginLimits.of(url);
