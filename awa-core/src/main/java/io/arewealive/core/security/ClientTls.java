@@ -24,7 +24,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Creates the TLS contexts of clients without a key of their own, such as consoles. */
+/** Creates TLS contexts for clients that present no key, such as JMX clients. */
 public final class ClientTls {
 
     private static final int MAX_BYTES = 1 << 20;
@@ -32,8 +32,8 @@ public final class ClientTls {
     private ClientTls() {}
 
     /**
-     * Creates a context that trusts the certificates in a PEM file for any host, and certificates signed by them for the hosts that they
-     * name.
+     * Creates a context that trusts the certificates in a PEM file for any host. A certificate that is signed by one of
+     * them is trusted only for the hosts that it names.
      *
      * @throws InitException if the file cannot be read or contains no certificate
      */
@@ -42,7 +42,10 @@ public final class ClientTls {
         return trustingSigned(trusted, new PinnedCertificates(trusted, clock));
     }
 
-    /** Like {@link #trustingSigned(Path, InstantSource)}, but the authorities that Java trusts stay trusted. */
+    /**
+     * Like {@link #trustingSigned(Path, InstantSource)}, but also trusts the certificate authorities in Java's default
+     * truststore.
+     */
     public static SSLContext alsoTrusting(Path pem, InstantSource clock) {
         Set<X509Certificate> own = certificates(pem);
         Set<X509Certificate> all = new HashSet<>(trusted(Optional.empty()));
@@ -63,9 +66,9 @@ public final class ClientTls {
     }
 
     /**
-     * Returns the certificates in a PEM file or, without one, those that the Java installation trusts.
+     * Returns the certificates in a PEM file or, if no file is given, the certificates in Java's default truststore.
      *
-     * @throws InitException if they cannot be read
+     * @throws InitException if the certificates cannot be read
      */
     public static Set<X509Certificate> trusted(Optional<Path> pem) {
         if (pem.isPresent()) {
@@ -101,7 +104,7 @@ public final class ClientTls {
         }
     }
 
-    /** Returns text without the byte order mark that some editors add, and binary certificates unchanged. */
+    /** Removes the byte order mark that some editors add to text files. Binary certificates are returned unchanged. */
     private static byte[] plain(byte[] bytes) {
         try {
             return SmallFile.text(bytes).getBytes(StandardCharsets.UTF_8);

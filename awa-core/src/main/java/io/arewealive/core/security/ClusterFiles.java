@@ -25,7 +25,10 @@ final class ClusterFiles {
     static final String SNMP_AUTH = "cluster.snmp-auth";
     static final String SNMP_PRIV = "cluster.snmp-priv";
 
-    /** In the order in which they are written: the file that refers to the others is last. */
+    /**
+     * The required files, in the order in which they are written. The settings file comes last because it refers to the
+     * other files.
+     */
     static final List<String> ALL = List.of(PASSWORD, KEYS, SNMP_AUTH, SNMP_PRIV, SETTINGS);
 
     static final int MAX_FILE_BYTES = 1 << 20;
@@ -85,7 +88,7 @@ final class ClusterFiles {
         }
     }
 
-    /** Writes the files, which must include {@link #ALL}. */
+    /** Writes the given files, which must include every file in {@link #ALL}. */
     void write(Map<String, byte[]> files) {
         files.entrySet().stream()
                 .filter(file -> !ALL.contains(file.getKey()))
@@ -98,7 +101,10 @@ final class ClusterFiles {
         write(other.contents());
     }
 
-    /** Returns whether a file of this name is the same on all servers. Operators may add files, such as passwords. */
+    /**
+     * Returns true if a file with this name is shared by all servers. Operators may add their own shared files, such as
+     * password files.
+     */
     static boolean isShared(String name) {
         return name.matches("cluster\\.[A-Za-z0-9._-]{1,64}") && !name.equals(PREVIOUS);
     }
@@ -123,7 +129,7 @@ final class ClusterFiles {
         }
     }
 
-    /** Replaces the key file. The current one is kept beside it until the next replacement. */
+    /** Replaces the key file. The old file is kept as {@code cluster.p12.previous} until the next replacement. */
     void replaceKeys(byte[] next) {
         write(PREVIOUS, bytes(KEYS));
         write(KEYS, next);

@@ -32,18 +32,19 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Provides mutually authenticated TLS 1.3 connections with the keys of the cluster.
+ * Provides mutually authenticated TLS 1.3 connections with the cluster's keys.
  *
- * <p>Every valid certificate in the key file is trusted, and the oldest valid key is presented. When the file is replaced, new connections
- * use the new one; {@link #stillTrusts} determines whether existing connections may continue. Thread-safe.
+ * <p>Every valid certificate in the key file is trusted, and the oldest valid key is presented. When the file is
+ * replaced, new connections use the new file, and {@link #stillTrusts} determines whether existing connections may
+ * continue. Thread-safe.
  */
 public final class ClusterKeys {
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
     /**
-     * In order of preference. Without the AES instructions of the processor, which the launcher's JIT compiler does not use, AES-GCM takes
-     * four times as long.
+     * The cipher suites in order of preference. ChaCha20 comes first because the launcher's JIT compiler does not use
+     * the processor's AES instructions, and without them AES-GCM takes four times as long.
      */
     private static final List<String> CIPHER_SUITES =
             List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256");
@@ -85,9 +86,9 @@ public final class ClusterKeys {
     }
 
     /**
-     * Reads the key file in a process that reloads it when it is replaced.
+     * Reads the key file, for a process that reloads the file when it is replaced.
      *
-     * @param latestPassword provides the new password if the replaced file cannot be opened with the current one
+     * @param latestPassword provides the new password if the replaced file cannot be opened with the current password
      */
     public static ClusterKeys open(
             Path file, String password, Supplier<Optional<String>> latestPassword, InstantSource clock) {
@@ -104,9 +105,10 @@ public final class ClusterKeys {
     }
 
     /**
-     * Reloads the key file if it was replaced. If the new file is unusable, the current keys remain in use, see {@link #problem}.
+     * Reloads the key file if it was replaced. If the new file is unusable, the current keys remain in use; see
+     * {@link #problem}.
      *
-     * @return description of the keys now in use, for people; empty if nothing has changed
+     * @return a human-readable description of the keys now in use; empty if nothing has changed
      */
     public synchronized Optional<String> refresh() {
         try {
@@ -138,7 +140,7 @@ public final class ClusterKeys {
         }
     }
 
-    /** Replaces the keys. The new context prevents the resumption of earlier TLS sessions. */
+    /** Replaces the keys and creates a new TLS context, so that earlier TLS sessions cannot be resumed. */
     private void replaceKeys(KeyFile replaced) {
         PinnedCertificates renewed = trustOf(replaced);
         identity = Optional.of(identityOf(replaced, presented(replaced), renewed));
@@ -152,7 +154,10 @@ public final class ClusterKeys {
                 + KeyRotation.describe(keys);
     }
 
-    /** Returns a warning if an authority has issued the presented certificate: its users expect that a renewed one is trusted. */
+    /**
+     * Returns a warning if the presented certificate was issued by a certificate authority. Users of such certificates
+     * expect a renewed certificate to be trusted, but nodes trust only the certificates in the key file.
+     */
     public synchronized Optional<String> authorityWarning() {
         return identity.flatMap(present -> KeyFile.authorityOf(present.key().certificate()))
                 .map(
@@ -161,12 +166,12 @@ public final class ClusterKeys {
                                 + " until all have the same file. Renew it in stages, or use the keys of awa init (see docs/security.md)");
     }
 
-    /** Returns why the current file is not used; empty if it is. */
+    /** Returns why the current key file could not be loaded; empty if the file is in use. */
     public synchronized Optional<String> problem() {
         return problem;
     }
 
-    /** Returns the expiry of the last key in the file that this node can present. */
+    /** Returns the latest expiry time among the private keys in the file. */
     public Instant expiry() {
         return expiry;
     }
@@ -183,7 +188,7 @@ public final class ClusterKeys {
         return PROTOCOLS.clone();
     }
 
-    /** Returns the files in the directory of the keys. */
+    /** Returns the cluster files in the directory that contains the key file. */
     ClusterFiles clusterFiles() {
         return new ClusterFiles(file.toAbsolutePath().resolveSibling(".").normalize());
     }
@@ -193,7 +198,7 @@ public final class ClusterKeys {
         return presented(keys).certificate();
     }
 
-    /** Reads the file into an object that the caller may change. */
+    /** Reads the key file into a new object, which the caller may modify. */
     synchronized KeyFile copy() {
         return KeyFile.read(file, password);
     }
@@ -208,7 +213,10 @@ public final class ClusterKeys {
         }
     }
 
-    /** Replaces the key file by an adjacent stage of a renewal, and uses it at once. */
+    /**
+     * Replaces the key file during a key rotation, and uses the new keys at once. The new file must be at most one
+     * rotation stage away from the current file.
+     */
     synchronized void install(byte[] bytes) {
         try {
             KeyFile next = KeyFile.parse(bytes, password);
@@ -223,7 +231,7 @@ public final class ClusterKeys {
                 PrivateFile.write(file, bytes, PrivateFile.OWNER);
                 Ownership.transferToOwner(clusterFiles().file(""), String.valueOf(file.getFileName())::equals);
             }
-            replaceKeys(next); // refresh reports the change later
+            replaceKeys(next); // refresh() reports the change later
         } catch (IOException | GeneralSecurityException e) {
             throw new InitException(
                     Reason.REFUSED,
@@ -255,10 +263,11 @@ public final class ClusterKeys {
     }
 
     /**
-     * Creates the server side of a connection whose client presents no key and is authenticated in another way. The first call takes as
-     * long as keytool needs to create a certificate.
+     * Creates the server side of a connection whose client presents no key and is authenticated in another way. The
+     * first call blocks while keytool creates a server certificate.
      *
-     * @param hosts names and addresses that clients may compare with the certificate, besides those of this machine
+     * @param hosts the names and addresses that clients may match against the certificate, in addition to this
+     *     machine's own names and addresses
      */
     public SSLSocket serverWithoutClientKey(Socket accepted, Collection<String> hosts) throws IOException {
         KeyFile present;
@@ -286,14 +295,17 @@ public final class ClusterKeys {
         return configure((SSLSocket) context.getSocketFactory().createSocket(accepted, alreadyRead, true));
     }
 
-    /** Creates a context for clients without a key. It trusts the certificates that are in the file now, and those signed by them. */
+    /**
+     * Creates a context for clients without a key. The context trusts the certificates that are currently in the key
+     * file, and any certificate signed by them.
+     */
     public synchronized SSLContext clientContext() {
         return ClientTls.trustingSigned(certificates(keys), trust);
     }
 
     /**
-     * Restricts the protocols and cipher suites. Suites that this Java installation does not support are omitted; in FIPS mode the first
-     * one may be missing.
+     * Restricts the socket's protocols and cipher suites. Suites that this Java installation does not support are
+     * omitted; in FIPS mode, ChaCha20 may be missing.
      */
     private static SSLSocket configure(SSLSocket socket) {
         Set<String> had = Set.of(socket.getSupportedCipherSuites());
@@ -304,8 +316,8 @@ public final class ClusterKeys {
     }
 
     /**
-     * Verifies the peer after a handshake. This is necessary because a resumed TLS session does not verify the peer's certificate again,
-     * which may have expired since.
+     * Verifies the peer after a handshake. This is necessary because resuming a TLS session does not verify the peer's
+     * certificate again, and the certificate may have expired in the meantime.
      *
      * @throws SSLException if the peer is not trusted now
      */
@@ -317,7 +329,7 @@ public final class ClusterKeys {
         }
     }
 
-    /** Returns whether the peer's certificate is still in the key file. An expired one still counts. */
+    /** Returns true if the peer's certificate is still in the key file, even if the certificate has expired. */
     public boolean stillTrusts(SSLSession session) {
         try {
             return trust.contains(peerOf(session));
@@ -347,8 +359,8 @@ public final class ClusterKeys {
     }
 
     /**
-     * Creates the exception for a file without a valid key. Keys are valid from a time before their creation, so if all of them become
-     * valid in the future, the clock is wrong.
+     * Creates the exception for a file without a valid key. New keys are backdated, so if no key is valid yet, this
+     * machine's clock must be wrong.
      */
     private InitException noValidKey(Instant now, KeyFile of) {
         if (of.keys().isEmpty()) {

@@ -4,7 +4,10 @@ import io.arewealive.core.security.InitException.Reason;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Copies the cluster files that were created on another server, or the next stage of their keys. */
+/**
+ * Imports the cluster files that were created on another server. If this server already has the files, imports only the
+ * key file, as the next stage of a key rotation.
+ */
 final class ClusterPartImport {
 
     private final ClusterFiles source;
@@ -15,7 +18,7 @@ final class ClusterPartImport {
         this.target = target;
     }
 
-    /** Copies the files and returns a report for people. */
+    /** Copies the files and returns a human-readable report. */
     List<String> run(boolean exists) {
         if (!source.exists()) {
             throw new InitException(

@@ -6,17 +6,22 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Resolves the host names of nodes as other machines do. Debian maps a machine's own name to 127.0.1.1 in {@code /etc/hosts}. Such a name means
- * "this machine", but a node that listens on another address does not answer there, and other nodes must not be told to connect there.
+ * Resolves the host names of nodes as other machines would.
+ *
+ * <p>Debian maps a machine's own name to 127.0.1.1 in {@code /etc/hosts}. Such a name means "this machine", but a node
+ * that listens on another address cannot be reached at 127.0.1.1, and must not advertise that address to other nodes.
  *
  * @param bind the address on which this node listens
  */
 public record HostResolver(String bind) {
 
-    /** These mean loopback on every machine. */
+    /**
+     * Matches IP address literals and {@code localhost}. If such a host resolves to loopback here, it does so on every
+     * machine.
+     */
     private static final Pattern ADDRESS_OR_LOCALHOST = Pattern.compile("(?i)[\\d.]+|.*:.*|.*\\blocalhost\\b.*");
 
-    /** Returns the addresses at which this machine reaches a host; at least one. */
+    /** Returns the addresses at which this machine reaches a host. The list is never empty. */
     public List<InetAddress> resolve(String host) throws UnknownHostException {
         List<InetAddress> all = List.of(InetAddress.getAllByName(host));
         if (all.stream().noneMatch(address -> isAlias(host, address))) {
@@ -34,7 +39,7 @@ public record HostResolver(String bind) {
         return own.isAnyLocalAddress() ? all : List.of(own);
     }
 
-    /** Returns the first of these addresses. */
+    /** Returns the first address that {@link #resolve} returns. */
     public InetAddress first(String host) throws UnknownHostException {
         return resolve(host).get(0);
     }
@@ -42,7 +47,8 @@ public record HostResolver(String bind) {
     /**
      * Returns the address that this node advertises for its own host.
      *
-     * @param peers the nodes whose route selects the address if this node listens on all of them
+     * @param peers other nodes; if the host name resolves to loopback and this node listens on all addresses, the route
+     *     to these nodes selects the address
      */
     public InetAddress advertised(String host, List<String> peers) throws UnknownHostException {
         InetAddress first = first(host);
@@ -51,7 +57,10 @@ public record HostResolver(String bind) {
                 : first;
     }
 
-    /** Returns whether a host name resolves to a loopback address here, although it may have another address elsewhere. */
+    /**
+     * Returns true if a host name resolves to a loopback address on this machine, but may resolve to another address on
+     * other machines.
+     */
     static boolean isAlias(String host, InetAddress address) {
         return address.isLoopbackAddress()
                 && !ADDRESS_OR_LOCALHOST.matcher(host).matches();

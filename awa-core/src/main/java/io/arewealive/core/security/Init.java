@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the files that a server on a real network needs: {@code node.properties} for this node and, once per cluster, {@code
- * cluster.properties} with the SNMP user and {@code cluster.p12} with the keys. Existing files are kept, so running it again changes
- * nothing.
+ * Creates the files that a server needs on a real network: {@code node.properties} for this node and, once per cluster,
+ * {@code cluster.properties} with the SNMP user and {@code cluster.p12} with the keys. Existing files are kept, so a
+ * second run changes nothing.
  */
 public final class Init {
 
@@ -36,14 +36,14 @@ public final class Init {
     /**
      * Creates the files.
      *
-     * @return what was done and what to do next, for people, one line each
-     * @throws InitException if it fails; existing files are unchanged
+     * @return the lines of a human-readable report on what was done and what to do next
+     * @throws InitException if the operation fails; existing files are unchanged
      */
     public static List<String> run(InitRequest request) {
         return run(request, List.of());
     }
 
-    /** As {@link #run(InitRequest)}, with further lines for new settings of this server. */
+    /** Like {@link #run(InitRequest)}, but appends the given lines if this server's settings file is newly created. */
     public static List<String> run(InitRequest request, List<String> settings) {
         var init = new Init(request, settings);
         try {
@@ -54,13 +54,13 @@ public final class Init {
     }
 
     /**
-     * Fetches the cluster's files from a running server, and creates the settings of this one. It replaces existing files of the same
-     * cluster, and keeps the name and address of this server.
+     * Fetches the cluster's files from a running server, and creates this server's settings file. Existing files of the
+     * same cluster are replaced, but this server's name and address are kept.
      *
-     * @param settings further lines for new settings of this server
-     * @param overrides settings that are also written if this server has settings already
-     * @return what was done, for people, one line each
-     * @throws InitException if it fails; existing files are unchanged
+     * @param settings lines to append if the settings file is newly created
+     * @param overrides settings that are written even if the settings file already exists
+     * @return the lines of a human-readable report on what was done
+     * @throws InitException if the operation fails; existing files are unchanged if the fetch fails or is refused
      */
     public static List<String> join(
             InitRequest request, JoinClient client, List<String> settings, Map<String, String> overrides) {

@@ -30,7 +30,7 @@ public final class InitException extends RuntimeException {
         return reason == Reason.NOT_YET;
     }
 
-    /** The reason, which determines the exit code. */
+    /** The kind of failure, which determines the exit code. */
     enum Reason {
         REFUSED(1),
         USAGE(64),

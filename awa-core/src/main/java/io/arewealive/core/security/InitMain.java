@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Runs {@code awa init} from this JAR file alone: {@code java -jar awa-core.jar [--dir D] [--from D]}. For services that embed AWA and do
- * not have the launcher.
+ * Runs {@code awa init} from this JAR file alone: {@code java -jar awa-core.jar [--dir D] [--from D]}. This entry point
+ * is for services that embed AWA and do not have the launcher.
  */
 public final class InitMain {
 
@@ -19,7 +19,8 @@ public final class InitMain {
             List<String> report = run(arguments);
             report.forEach(System.out::println);
             if (System.out.checkError()) {
-                // A second run cannot reproduce the report: --renew would advance the keys, and --name is refused.
+                // Print the report to stderr, because a second run cannot reproduce it: --renew would advance the key
+                // rotation, and --name would be refused.
                 report.forEach(System.err::println);
                 throw new InitException(
                         Reason.REFUSED,

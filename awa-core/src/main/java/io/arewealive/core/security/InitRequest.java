@@ -92,7 +92,7 @@ public record InitRequest(
         return new InitRequest(directory, from, renew, cluster, name, host, port, join);
     }
 
-    /** Returns whether it contains settings of this node. */
+    /** Returns true if the request sets this node's name, host, port or join addresses. */
     boolean hasNodeSettings() {
         return hasNodeSettings(name, host, port, join);
     }

@@ -26,7 +26,10 @@ public final class JoinClient {
 
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    /** A server allows little time for a handshake, and the first one of a new process is slow. */
+    /**
+     * The number of connection attempts. Retries are needed because the server's handshake timeout is short, and the
+     * first handshake of a new JVM is slow.
+     */
     private static final int ATTEMPTS = 3;
 
     private static final String NEW_TOKEN = "create a new one there with: awa join-token create";
@@ -132,7 +135,7 @@ public final class JoinClient {
         }
     }
 
-    /** Trusts only the certificate that the token names. */
+    /** Trusts only the certificate whose digest is in the token. */
     private record TokenCertificate(String digest) implements X509TrustManager {
 
         @Override

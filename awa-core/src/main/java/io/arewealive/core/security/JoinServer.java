@@ -12,9 +12,15 @@ import javax.net.ssl.SSLSocket;
 /**
  * Sends the cluster's files to a new server that presents a valid {@link JoinToken}.
  *
- * <p>The client sends {@link #MAGIC} to the cluster port. The server replies with one byte, {@link #YES} if it has any valid token. A TLS handshake
- * follows, in which only the server presents a certificate. The client sends the secret of its token. The server replies with one byte again, and
- * after {@link #YES} with the number of files (1), and the name (UTF), length (4) and content of each.
+ * <p>The protocol has these steps:
+ * <ol>
+ *   <li>The client sends {@link #MAGIC} to the cluster port.
+ *   <li>The server replies with one byte, which is {@link #YES} if the server has any valid token.
+ *   <li>Both sides perform a TLS handshake, in which only the server presents a certificate.
+ *   <li>The client sends the secret of its token.
+ *   <li>The server replies with one byte again. After {@link #YES}, it sends the number of files (1 byte), and then
+ *       each file's name (modified UTF-8), length (4 bytes) and content.
+ * </ol>
  */
 public final class JoinServer {
 
@@ -27,9 +33,9 @@ public final class JoinServer {
     private JoinServer() {}
 
     /**
-     * Answers a request whose magic has been read, and closes the connection.
+     * Answers a request whose magic number has already been read, and closes the connection.
      *
-     * @return whether the client has received the files
+     * @return true if the files were sent to the client
      */
     public static boolean answer(Socket accepted, ClusterKeys keys) throws IOException {
         var tokens = new JoinTokens(keys);

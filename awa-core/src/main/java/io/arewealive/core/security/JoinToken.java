@@ -11,10 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lets a new server fetch the cluster's files from a running one. Each side authenticates the other with one half of it.
+ * A token that lets a new server fetch the cluster's files from a running server. Each side uses one half of the token
+ * to authenticate the other side.
  *
  * @param certificate the digest of the certificate that the running server presents
- * @param secret what the new server sends as its proof
+ * @param secret the secret with which the new server authenticates itself
  */
 public record JoinToken(String certificate, String secret) {
 
@@ -45,7 +46,7 @@ public record JoinToken(String certificate, String secret) {
         return new JoinToken(halves.group(1), halves.group(2));
     }
 
-    /** Returns the token as an operator copies it. */
+    /** Returns the text form of the token, which an operator copies to the new server. */
     public String text() {
         return certificate + "." + secret;
     }

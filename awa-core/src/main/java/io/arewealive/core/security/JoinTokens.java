@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The join tokens that a server accepts. Each is an empty file in a directory beside the cluster's keys, named after its expiry and the digest of
- * its secret.
+ * The join tokens that a server accepts. Each token is stored as an empty file in a directory next to the cluster's key
+ * file. The file name consists of the token's expiry time and the digest of its secret.
  */
 public final class JoinTokens {
 
@@ -33,7 +33,7 @@ public final class JoinTokens {
     private final Path directory;
     private final InstantSource clock;
 
-    /** Creates the tokens of the server that uses these keys. */
+    /** Creates the token store of the server that uses these keys. */
     public JoinTokens(ClusterKeys keys) {
         this.keys = keys;
         this.directory = keys.file().toAbsolutePath().resolveSibling(DIRECTORY);
@@ -45,7 +45,7 @@ public final class JoinTokens {
     /**
      * Creates a token that any number of servers can use until it expires.
      *
-     * @throws InitException if it cannot be stored, or if the keys were not created by {@link Init}
+     * @throws InitException if the token cannot be stored, or if the keys were not created by {@link Init}
      */
     public JoinToken create(Instant expiry) {
         ClusterFiles cluster = keys.clusterFiles();

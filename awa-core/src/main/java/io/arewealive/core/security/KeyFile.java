@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
-/** The content of a PKCS12 file with the cluster's keys and the certificates that it trusts. */
+/** The content of a PKCS12 file with the cluster's keys and trusted certificates. */
 final class KeyFile {
 
     static final String TYPE = "PKCS12";
@@ -56,7 +56,7 @@ final class KeyFile {
             return certificate.getNotAfter().toInstant();
         }
 
-        /** Returns whether its certificate may sign other certificates. */
+        /** Returns true if this entry's certificate may sign other certificates. */
         boolean canSign() {
             return certificate.getBasicConstraints() >= 0;
         }
@@ -98,13 +98,17 @@ final class KeyFile {
         return new KeyFile(store, password.toCharArray());
     }
 
-    /** Adds the certificates that the JDK omits because they lack an attribute that only keytool writes. */
+    /**
+     * Adds the trusted certificates that the JDK skipped when it loaded the file. The JDK skips certificates that lack
+     * an attribute that only keytool writes.
+     */
     private static void addOmitted(KeyStore store, byte[] bytes, char[] password) throws GeneralSecurityException {
         List<X509Certificate> all;
         try {
             all = Pkcs12Certificates.of(bytes, password);
         } catch (IOException e) {
-            return; // an encoding that neither keytool nor OpenSSL writes: use the certificates that the JDK finds
+            // Neither keytool nor OpenSSL writes this encoding, so use only the certificates that the JDK has found.
+            return;
         }
         for (X509Certificate each : all) {
             if (store.getCertificateAlias(each) == null) {
@@ -165,13 +169,13 @@ final class KeyFile {
         return entries().stream().filter(entry -> !entry.isKey()).toList();
     }
 
-    /** Returns the authority that has issued a certificate; empty if that is self-signed. */
+    /** Returns the authority that issued a certificate; empty if the certificate is self-signed. */
     static Optional<X500Principal> authorityOf(X509Certificate certificate) {
         return Optional.of(certificate.getIssuerX500Principal())
                 .filter(issuer -> !issuer.equals(certificate.getSubjectX500Principal()));
     }
 
-    /** Returns whether an entry has issued the certificate of another one. */
+    /** Returns true if this entry is the issuer of another certificate in the file. */
     boolean isAuthority(Entry entry) {
         return entries().stream()
                 .flatMap(each -> authorityOf(each.certificate()).stream())

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates keys and certificates with the {@code keytool} of this Java installation, because the JDK has no API to sign certificates. The
- * password is passed in the environment, never on the command line, and the files in a directory that only this user can access.
+ * Creates keys and certificates with this Java installation's {@code keytool}, because the JDK has no API for signing
+ * certificates. The password is passed in the environment, never on the command line. Temporary files are kept in a
+ * directory that only this user can access.
  */
 final class KeyMaker {
 
@@ -26,7 +27,10 @@ final class KeyMaker {
     private static final long TIMEOUT_SECONDS = 60;
     private static final int MAX_OUTPUT_BYTES = 8_192;
 
-    /** Ten years, plus the day before the creation, because the clocks of other machines may be behind. */
+    /**
+     * The validity period: ten years plus one day. Certificates are backdated by one day, because the clocks of other
+     * machines may be behind.
+     */
     private static final String VALIDITY_DAYS = Integer.toString(3_653 + 1);
 
     /** The alias of a server's own key in a file with the keys of the cluster. */
@@ -50,12 +54,15 @@ final class KeyMaker {
         return new KeyMaker(Path.of(System.getProperty("java.home", "")));
     }
 
-    /** Returns a maker that also advises this if keytool is missing. Only the caller knows how else it can get its keys. */
+    /**
+     * Returns a copy that also suggests this alternative in the error message for a missing keytool. Only the caller
+     * knows how else the keys can be obtained.
+     */
     KeyMaker withAlternative(String alternative) {
         return new KeyMaker(javaHome, remedy + ", or " + alternative);
     }
 
-    /** Creates a file with one new key for the cluster, which can sign the certificates of its servers. */
+    /** Creates a key file with one new cluster key, which can sign server certificates. */
     KeyFile make(Path directory, String cluster, String password) {
         try {
             Path work = FileModes.createPrivateTempDirectory(directory, ".keys-");
@@ -79,10 +86,10 @@ final class KeyMaker {
     }
 
     /**
-     * Creates a new key with the alias {@link #SERVER} for one server, in addition to the keys of the cluster.
+     * Returns a copy of the cluster's key file with an additional key for one server, under the alias {@link #SERVER}.
      *
-     * @param signer the key that signs the new certificate; its own certificate must allow that
-     * @param names names and addresses of the server in the notation of keytool, such as {@code DNS:db-1}
+     * @param signer the key that signs the new certificate; the signer's certificate must allow signing
+     * @param names the server's names and addresses in keytool's notation, such as {@code DNS:db-1}
      */
     KeyFile sign(KeyFile keys, Entry signer, Collection<String> names) {
         try {
@@ -136,7 +143,8 @@ final class KeyMaker {
             Thread.currentThread().interrupt();
             throw new InitException(Reason.REFUSED, "interrupted while the keys were created", e);
         } finally {
-            process.toHandle().destroyForcibly(); // unlike that of Process, this leaves the output open
+            // Unlike Process.destroyForcibly(), this leaves the output stream open.
+            process.toHandle().destroyForcibly();
         }
         if (process.exitValue() != 0) {
             byte[] said = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
@@ -172,7 +180,7 @@ final class KeyMaker {
                 PASSWORD));
         command.addAll(what);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // Agents in these options would open the ports that this process already has.
+        // Remove the JVM options, because agents in them would try to open ports that this process already uses.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         builder.environment().put(PASSWORD, password);
         Process process = builder.start();
@@ -181,8 +189,8 @@ final class KeyMaker {
     }
 
     /**
-     * Sets a low iteration count. The password consists of 32 random characters, so more iterations would not improve security, but
-     * increase the start time by a tenth.
+     * Returns the JVM option that sets a low PKCS12 iteration count. The password consists of 32 random characters, so
+     * more iterations would not improve security, but would increase the startup time by a tenth.
      */
     private static String iterationOption(String what) {
         return "-J-Dkeystore.pkcs12." + what + "IterationCount=" + ITERATIONS;

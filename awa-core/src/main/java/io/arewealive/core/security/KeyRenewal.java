@@ -17,20 +17,24 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Renews the keys of all nodes of a running cluster. Each stage of {@link KeyRotation} is sent to all nodes, and the next one begins when all of
- * them use it. Nodes are therefore never more than one stage apart, and a renewal that was interrupted can be continued from any node.
+ * Renews the keys of all nodes of a running cluster. Each stage of the {@link KeyRotation} is sent to all nodes, and
+ * the next stage begins only when all nodes use the current stage. Nodes are therefore never more than one stage apart,
+ * and an interrupted renewal can be resumed from any node.
  */
 public final class KeyRenewal {
 
-    /** The longest time that a renewal may take. The lock against other renewals expires then. */
+    /** The maximum duration of a renewal. The lock that excludes other renewals expires after this time. */
     public static final Duration MAX_DURATION = Duration.ofMinutes(3);
 
-    /** The request is a key file that the node is to use. An empty request asks whether it could replace its file. */
+    /**
+     * The topic of renewal requests. The payload is the key file that the receiver must install. An empty payload only
+     * asks whether the receiver is able to replace its key file.
+     */
     private static final String TOPIC = "awa.keys";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** A request can be lost while connections change to the new keys. */
+    /** The number of attempts per request. A request can be lost while connections switch to the new keys. */
     private static final int ATTEMPTS = 3;
 
     private final ClusterKeys keys;
@@ -38,7 +42,7 @@ public final class KeyRenewal {
     private final Supplier<List<String>> nodes;
 
     /**
-     * Creates the renewal of a node, which answers the requests of other nodes from then on.
+     * Creates the instance for one node, and registers its handler for renewal requests.
      *
      * @param nodes returns the names of all nodes in the node table
      */
@@ -49,7 +53,7 @@ public final class KeyRenewal {
         requests.handle(TOPIC, (from, file) -> receive(file));
     }
 
-    /** Returns an empty response on success, and otherwise the reason. */
+    /** Handles a renewal request. Returns an empty response on success, and otherwise the error message. */
     private byte[] receive(byte[] file) {
         try {
             if (file.length == 0) {
@@ -64,11 +68,12 @@ public final class KeyRenewal {
     }
 
     /**
-     * Runs the remaining stages, and returns a report for people.
+     * Runs the remaining stages, and returns a human-readable report.
      *
      * @param cluster the name of the cluster
      * @param isExclusive returns whether the caller still holds the lock that prevents renewals by other nodes
-     * @throws InitException if a node does not take part; all nodes still trust each other then
+     * @throws InitException if a node is offline, does not respond or refuses; all nodes still trust each other in that
+     *     case
      */
     public String renew(String cluster, BooleanSupplier isExclusive) throws InterruptedException {
         KeyMaker maker = KeyMaker.ofThisJava().withAlternative("renew the keys through a node that has keytool");
@@ -118,14 +123,18 @@ public final class KeyRenewal {
         }
     }
 
-    /** Adds the refusals to the problems, and returns the nodes that did not respond. */
+    /**
+     * Sends the request to the given nodes, adds their refusals to {@code problems}, and returns the nodes that did not
+     * respond.
+     */
     private List<String> ask(List<String> targets, byte[] request, Map<String, String> problems)
             throws InterruptedException {
         BlockingQueue<Answer> answers = new ArrayBlockingQueue<>(targets.size());
         requests.send(TOPIC, targets, request, TIMEOUT, answers::add);
         List<String> silent = new ArrayList<>();
         for (int i = 0; i < targets.size(); i++) {
-            Answer answer = answers.take(); // there is one for each node, after the timeout at the latest
+            // Each node yields exactly one answer, at the latest when the request times out.
+            Answer answer = answers.take();
             if (answer instanceof Answer.Given given) {
                 if (given.bytes().length > 0) {
                     problems.put(answer.node(), new String(given.bytes(), UTF_8));

@@ -29,14 +29,18 @@ final class KeyRotation {
     private final Path directory;
     private final String cluster;
 
-    /** @param directory where keytool may create temporary files */
+    /**
+     * Creates a rotation for a cluster's keys.
+     *
+     * @param directory where keytool may create temporary files
+     */
     KeyRotation(KeyMaker maker, Path directory, String cluster) {
         this.maker = maker;
         this.directory = directory;
         this.cluster = cluster;
     }
 
-    /** Changes the keys in memory to their next stage, and returns its number. */
+    /** Advances the in-memory key file to the next stage, and returns the number of that stage. */
     int advance(KeyFile file) {
         requireKnownForm(file);
         List<Entry> keys = file.keys();
@@ -64,7 +68,10 @@ final class KeyRotation {
         }
     }
 
-    /** Creates a key that becomes valid after the current one. Certificates state this time in whole seconds. */
+    /**
+     * Creates a key whose validity starts later than the current key's. This may take several attempts, because
+     * certificates store the start time in whole seconds.
+     */
     private KeyFile createLaterKey(Entry present, String password) {
         for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
             KeyFile made = maker.make(directory.toAbsolutePath(), cluster, password);
@@ -109,7 +116,7 @@ final class KeyRotation {
         };
     }
 
-    /** Describes the keys in a file, for people. */
+    /** Returns a human-readable description of the keys in a file. */
     static String describe(KeyFile file) {
         return file.entries().stream()
                 .map(entry -> entry.alias() + (entry.isKey() ? "" : " (certificate only)") + " until " + end(entry)

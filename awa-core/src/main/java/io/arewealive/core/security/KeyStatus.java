@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An entry of a key file without its private key.
+ * Describes an entry of a key file, without exposing its private key.
  *
- * @param alias its name in the file
+ * @param alias the entry's name in the file
  * @param subject the subject of the certificate
- * @param begins when it becomes valid
- * @param ends when it expires
+ * @param begins when the certificate becomes valid
+ * @param ends when the certificate expires
  * @param isKey whether the file also contains the private key; otherwise the certificate is only trusted
  */
 public record KeyStatus(String alias, String subject, Instant begins, Instant ends, boolean isKey) {
@@ -31,7 +31,7 @@ public record KeyStatus(String alias, String subject, Instant begins, Instant en
                 .toList();
     }
 
-    /** Returns whether it is valid at this time. */
+    /** Returns true if the certificate is valid at this time. */
     public boolean isValid(Instant now) {
         return !now.isBefore(begins) && !now.isAfter(ends);
     }

@@ -28,7 +28,7 @@ final class NodePart {
         this.file = directory.resolve(SETTINGS);
     }
 
-    /** Writes the file, or keeps an existing one, and returns a report for people. */
+    /** Creates the file unless it exists, and returns a human-readable report. */
     List<String> write(InitRequest request) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             if (request.hasNodeSettings()) {
@@ -57,7 +57,10 @@ final class NodePart {
         return messages(request, name, host, bind);
     }
 
-    /** Writes the file, or keeps an existing one and replaces the overrides and the nodes through which the server joins. */
+    /**
+     * Creates the file for a joining server. If the file exists, only sets {@code awa.join} and the overrides, and
+     * removes {@code awa.first}.
+     */
     List<String> writeForJoin(InitRequest request, Map<String, String> overrides) {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return create(request, overrides);

@@ -18,30 +18,38 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The address at which other machines reach this one.
+ * The address at which other machines reach this machine.
  *
  * @param text the address
- * @param why the reason for the choice, for people
+ * @param why a human-readable reason for the choice
  */
 public record OwnAddress(String text, String why) {
 
-    /** An address that is never assigned (RFC 5737). It selects the default route; nothing is sent to it. */
+    /**
+     * A documentation address that is never assigned (RFC 5737). It serves only to look up the default route; nothing
+     * is sent to it.
+     */
     private static final InetSocketAddress UNASSIGNED_ADDRESS = new InetSocketAddress("192.0.2.1", 9);
 
-    /** The same for IPv6 (RFC 3849). */
+    /** The IPv6 equivalent of {@link #UNASSIGNED_ADDRESS} (RFC 3849). */
     private static final InetSocketAddress UNASSIGNED_IPV6 = new InetSocketAddress("2001:db8::1", 9);
 
     /**
-     * Returns the local address of the route to other nodes.
+     * Returns the source address of the route to other nodes.
      *
-     * @param peers {@code host} or {@code host:port} of nodes to reach; the first one that can be resolved and has a route determines the
-     *     address. A name that resolves to loopback, as this machine's own name may, counts only if no other peer has a route
+     * @param peers the nodes to reach, as {@code host} or {@code host:port}. The first peer that can be resolved and
+     *     has a route determines the address. A name that resolves to loopback, as this machine's own name may, is used
+     *     only if no other peer has a route
      */
     public static OwnAddress choose(List<String> peers) {
         return choose(peers, OwnAddress::localAddressTowards);
     }
 
-    /** A default route can start at a link-local address that other hosts do not reach, as that for IPv4 in some IPv6 pods. */
+    /**
+     * Like {@link #choose(List)}, with the given route lookup. A default route is skipped if its source address is
+     * link-local, because other hosts cannot reach that address. The IPv4 default route in some IPv6 pods is an
+     * example.
+     */
     static OwnAddress choose(List<String> peers, Function<InetSocketAddress, Optional<InetAddress>> routes) {
         Optional<OwnAddress> towardsAlias = Optional.empty();
         for (String peer : peers) {
@@ -91,8 +99,9 @@ public record OwnAddress(String text, String why) {
     }
 
     /**
-     * Java cannot tell a virtual IP address from the host's own. But a virtual one often has no network of its own (/32 or /128), and it
-     * is usually added later. On Linux, Java lists the newest IPv4 address of an interface first.
+     * Returns the addresses of an interface, with probable virtual IP addresses last. Java cannot distinguish a virtual
+     * IP address from the host's own address, so this is a heuristic: a virtual address often has a single-host prefix
+     * (/32 or /128), and is usually added later. On Linux, Java lists the newest IPv4 address of an interface first.
      */
     private static Stream<InetAddress> addressesOf(NetworkInterface network) {
         Deque<InterfaceAddress> oldestFirst = new ArrayDeque<>();
@@ -112,13 +121,14 @@ public record OwnAddress(String text, String why) {
         return address.getNetworkPrefixLength() == address.getAddress().getAddress().length * Byte.SIZE;
     }
 
-    /** Returns the address of this machine to which a host name or address refers; empty if it refers to another machine. */
+    /** Returns the local address to which a host name or address refers; empty if the host is another machine. */
     public static Optional<String> ofThisMachine(String host) {
         try {
             for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean named = !host.equals(plain(address));
                 if (host.equalsIgnoreCase("localhost") && address.isLoopbackAddress()) {
-                    return Optional.of(plain(address)); // unlike the name of this machine, it means loopback everywhere
+                    // Unlike this machine's host name, localhost means loopback everywhere.
+                    return Optional.of(plain(address));
                 }
                 if (NetworkInterface.getByInetAddress(address) != null && !(named && address.isLoopbackAddress())) {
                     return Optional.of(plain(address));
@@ -133,7 +143,7 @@ public record OwnAddress(String text, String why) {
         return Optional.empty();
     }
 
-    /** Parses a peer. Its port is irrelevant because nothing is sent. */
+    /** Parses and resolves a peer's host. The peer's port is ignored, because nothing is sent. */
     private static InetSocketAddress parse(String peer) {
         String host = peer.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
         return new InetSocketAddress(host, UNASSIGNED_ADDRESS.getPort());
@@ -157,7 +167,10 @@ public record OwnAddress(String text, String why) {
         }
     }
 
-    /** Returns the address without the interface name that Java appends to some. */
+    /**
+     * Returns the address as text, without the scope suffix (such as {@code %eth0}) that Java appends to some IPv6
+     * addresses.
+     */
     public static String plain(InetAddress address) {
         return address.getHostAddress().split("%", 2)[0];
     }

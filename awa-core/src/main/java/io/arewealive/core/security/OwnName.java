@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Determines the host name of this machine without a name server, because one that does not respond would delay every start and every
- * command. Java's own lookup is only used where the kernel does not provide the name in a file.
+ * Determines this machine's host name without DNS, because an unresponsive name server would delay every startup and
+ * every command. Java's own lookup is used only on systems whose kernel does not provide the name in a file.
  */
 public final class OwnName {
 

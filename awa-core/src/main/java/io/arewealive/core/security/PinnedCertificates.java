@@ -20,7 +20,7 @@ final class PinnedCertificates extends X509ExtendedTrustManager {
         this.clock = clock;
     }
 
-    /** Returns whether it is one of the trusted certificates, valid or not. */
+    /** Returns true if the certificate is one of the pinned certificates, regardless of its validity period. */
     boolean contains(X509Certificate certificate) {
         return trusted.contains(certificate);
     }

@@ -18,10 +18,10 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Reads all certificates of a PKCS12 file.
+ * Reads all certificates of a PKCS12 file. The file structure follows RFC 7292, appendix D.
  *
- * <p>The JDK's key store omits certificates that belong to no private key and lack an attribute that only keytool writes, so a trusted
- * certificate added with OpenSSL would be lost. The structure is that of RFC 7292, appendix D.
+ * <p>The JDK's key store skips a certificate that belongs to no private key, unless the certificate has an attribute
+ * that only keytool writes. Without this class, a trusted certificate that was added with OpenSSL would be lost.
  */
 final class Pkcs12Certificates {
 
@@ -30,7 +30,10 @@ final class Pkcs12Certificates {
     private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int SEQUENCE = 0x30;
 
-    /** Context-specific tag 0: contains a value with its own type, or replaces the tag of an octet string. */
+    /**
+     * The ASN.1 context-specific tag 0. The explicit form wraps a value that keeps its own tag, and the implicit form
+     * replaces the tag of an octet string.
+     */
     private static final int EXPLICIT = 0xA0;
 
     private static final int IMPLICIT = 0x80;
@@ -39,7 +42,10 @@ final class Pkcs12Certificates {
     private static final String ENCRYPTED_DATA = "2a864886f70d010706";
     private static final String CERTIFICATE_BAG = "2a864886f70d010c0a0103";
 
-    /** Names for which the JDK has no cipher; the name of the algorithm parameters identifies it. */
+    /**
+     * The name and OID of PBES2. The JDK has no cipher with these names, so the cipher name is taken from the algorithm
+     * parameters instead.
+     */
     private static final Set<String> PBES2 = Set.of("PBES2", "1.2.840.113549.1.5.13");
 
     private final char[] password;
@@ -52,7 +58,7 @@ final class Pkcs12Certificates {
     /**
      * Reads the certificates.
      *
-     * @throws IOException if the file has another encoding than those of OpenSSL and the JDK
+     * @throws IOException if the file uses an encoding that neither OpenSSL nor the JDK writes
      */
     static List<X509Certificate> of(byte[] file, char[] password) throws IOException, GeneralSecurityException {
         try {
@@ -67,8 +73,8 @@ final class Pkcs12Certificates {
     }
 
     /**
-     * Reads a content element. The outermost one contains a list of further elements, each of which contains a list of keys and
-     * certificates.
+     * Reads a {@code ContentInfo} element. The outermost element contains a list of further elements, each of which
+     * contains a list of keys and certificates.
      */
     private void readContent(ByteBuffer content, boolean isOutermost) throws IOException, GeneralSecurityException {
         String type = identifier(content);
@@ -103,8 +109,8 @@ final class Pkcs12Certificates {
     }
 
     /**
-     * Decrypts a content element. It is encoded as an encrypted private key first, because the JDK parses the parameters of a cipher only
-     * there.
+     * Decrypts a content element. The element is first re-encoded as an {@code EncryptedPrivateKeyInfo}, because that
+     * is the only structure in which the JDK parses cipher parameters.
      */
     private byte[] decrypt(ByteBuffer encrypted) throws IOException, GeneralSecurityException {
         identifier(encrypted);
@@ -131,7 +137,7 @@ final class Pkcs12Certificates {
         return HexFormat.of().formatHex(bytes(value(from, OBJECT_IDENTIFIER)));
     }
 
-    /** Returns the content of the next value, which must have this tag. */
+    /** Reads the next DER value, which must have this tag, and returns its content. */
     private static ByteBuffer value(ByteBuffer from, int tag) throws IOException {
         int present = from.get() & 0xFF;
         if (present != tag) {

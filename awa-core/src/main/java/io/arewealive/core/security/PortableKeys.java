@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 
 /**
- * The keys of a cluster as text, for a store other than a file.
+ * The keys of a cluster as text, so that they can be stored somewhere other than in a file.
  *
  * @param keystore a PKCS12 file in Base64
  */
@@ -19,7 +19,7 @@ public record PortableKeys(String password, String keystore) {
     /**
      * Creates new keys.
      *
-     * @param directory for temporary files
+     * @param directory the directory for temporary files
      * @throws InitException if this Java installation has no keytool, or the directory cannot be written
      */
     public static PortableKeys create(Path directory, String cluster) {

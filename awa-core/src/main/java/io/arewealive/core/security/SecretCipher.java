@@ -14,8 +14,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts secret settings that are stored in the replicated log, so that they do not appear in events, backups and the SQL database. The key is
- * derived from the password of the cluster's keys, which a renewal does not change.
+ * Encrypts secret settings that are stored in the replicated log, so that they do not appear as plain text in events,
+ * backups and the SQL database. The encryption key is derived from the password of the cluster's key file, which a key
+ * renewal does not change.
  */
 public final class SecretCipher {
 
@@ -30,7 +31,7 @@ public final class SecretCipher {
         this.password = password;
     }
 
-    /** Returns the encrypted value, which is valid for this setting only. */
+    /** Encrypts a value. The result can be decrypted only with the same setting name. */
     public String encrypt(String setting, String value) {
         byte[] nonce = new byte[NONCE_BYTES];
         new SecureRandom().nextBytes(nonce);
@@ -46,7 +47,7 @@ public final class SecretCipher {
         }
     }
 
-    /** Returns the value; empty if it was not encrypted with this password for this setting. */
+    /** Decrypts a stored value; empty if the value was not encrypted with this password for this setting. */
     public Optional<String> decrypt(String setting, String stored) {
         try {
             byte[] all = stored.startsWith(PREFIX)

@@ -11,16 +11,20 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /**
- * Provides this server's own certificate for clients that compare the certificate with the host name, such as RMI clients. It contains the
- * names and addresses of the server and is signed by the key of the cluster.
+ * Provides a server certificate for clients that verify the host name, such as RMI clients. The certificate contains
+ * this server's names and addresses, and is signed with the cluster's key.
  *
- * <p>Created at the first call, and again when the cluster's key or the names have changed. Thread-safe.
+ * <p>The certificate is created at the first call, and again when the cluster's key or the names have changed.
+ * Thread-safe.
  */
 final class ServerCertificate {
 
     private static final AsyncLogger LOG = AsyncLogger.of(ServerCertificate.class);
 
-    /** Further names are ignored. A machine has few addresses, except on loopback. */
+    /**
+     * The maximum number of names in the certificate; further names are ignored. A machine has few addresses, except on
+     * the loopback interface.
+     */
     private static final int MAX_NAMES = 64;
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
@@ -34,7 +38,7 @@ final class ServerCertificate {
     /**
      * The result of the latest attempt to create a certificate.
      *
-     * @param context empty if the attempt failed; it is not repeated
+     * @param context empty if the attempt failed; a failed attempt is not repeated until the signer or the names change
      */
     private record Made(Entry signer, Set<String> names, Optional<SSLContext> context) {}
 
@@ -43,11 +47,11 @@ final class ServerCertificate {
     }
 
     /**
-     * Returns the context that presents the certificate; empty if the key of the cluster cannot sign, as with keys of earlier versions, or
-     * if this Java installation has no keytool.
+     * Returns the TLS context that presents the server certificate. Returns empty if the cluster's key cannot sign
+     * certificates, as with keys from earlier versions, or if this Java installation has no keytool.
      *
      * @param signer the key that the cluster presents now
-     * @param hosts names and addresses by which clients may know this server
+     * @param hosts the names and addresses that clients may use for this server
      */
     synchronized Optional<SSLContext> context(KeyFile keys, Entry signer, Collection<String> hosts) {
         if (!signer.canSign()) {

@@ -11,7 +11,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts a set of server certificates, and all certificates signed by them. The JDK validates the latter, including the host name. */
+/**
+ * Trusts a set of server certificates, and all certificates signed by them. The JDK validates the signed certificates,
+ * including their host names.
+ */
 final class SignedCertificates extends X509ExtendedTrustManager {
 
     private final PinnedCertificates pinned;

@@ -23,7 +23,7 @@ final class SingleKey extends X509ExtendedKeyManager {
     /**
      * Creates the key manager.
      *
-     * @param chain the certificate of the key, followed by that of its signer if there is one
+     * @param chain the key's certificate, followed by the signer's certificate if there is a signer
      */
     SingleKey(PrivateKey key, X509Certificate... chain) {
         this.key = key;
