@@ -206,12 +206,15 @@ final class OwnConnection implements AutoCloseable {
      * effect: the dedicated connection is open, work depends on it, and no pool has lacked a connection.
      */
     synchronized Optional<SQLException> limit() {
-        return limit.filter(any -> isContended || current.isEmpty() || dependence.get() == Dependence.NONE);
+        if (limit.isPresent() && (isContended || current.isEmpty() || dependence.get() == Dependence.NONE)) {
+            return limit;
+        }
+        return Optional.empty();
     }
 
     /** Returns the failure of the last login; empty while a connection is open. */
     synchronized Optional<SQLException> failure() {
-        return failure.filter(any -> current.isEmpty());
+        return current.isEmpty() ? failure : Optional.empty();
     }
 
     /**
@@ -346,7 +349,7 @@ final class OwnConnection implements AutoCloseable {
      * the previous connection is in use, because {@link #release} closes it later.
      */
     private synchronized Optional<LimitedConnection> replace(Optional<LimitedConnection> next) {
-        Optional<LimitedConnection> previous = current.filter(any -> !isTaken);
+        Optional<LimitedConnection> previous = isTaken ? Optional.empty() : current;
         current = next;
         isTaken = false;
         changedNanos = threads.nowNanos();
