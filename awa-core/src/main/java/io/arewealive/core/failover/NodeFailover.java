@@ -53,19 +53,25 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Implements {@code Failover}, and owns the thread that evaluates leaderships, jobs and locks. It starts with the first of these. Thread-safe. */
+/**
+ * Implements {@code Failover}, and owns the rules thread, which evaluates leaderships, jobs and locks. The thread is
+ * started when it is first needed. Thread-safe.
+ */
 public final class NodeFailover implements CurrentFailover, LeadershipController.RuleThread, AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long MAX_WAIT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
 
-    /** How long {@link #close} waits for the thread in all, once the hooks are stopped. */
+    /** The total time that {@link #close} waits for the rules thread, after the hooks have stopped. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The part of it for tasks and listeners. */
+    /** The part of {@link #CLOSE_TIMEOUT} in which tasks and listeners may stop. */
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
-    /** The same after a wait for jobs: without a quorum, leaving needs the rest of the time to close. */
+    /**
+     * Replaces {@link #STOP_TIMEOUT} if the node has already waited long for jobs and has no quorum. Leaving the
+     * cluster then needs the rest of the shutdown time.
+     */
     private static final Duration LATE_STOP_TIMEOUT = Duration.ofMillis(250);
 
     private final Threads threads;
@@ -87,12 +93,16 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     private volatile boolean hasWaitedForWork;
     private volatile boolean waitsForTurn;
 
-    // used by that thread only
+    // used only by the rules thread
     private final LeadershipRules elections;
     private final ScheduleRules schedules;
     private List<Object> recipientsBasis = List.of();
 
-    /** @param timing returns the duration of leases according to the settings of the cluster */
+    /**
+     * Creates the controllers, without starting the rules thread.
+     *
+     * @param timing returns the lease timing according to the cluster-wide settings
+     */
     public NodeFailover(
             Threads threads,
             ControllerContext context,
@@ -154,7 +164,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         return jobs.hasJobs() || leaderships.isCandidate();
     }
 
-    /** Reports that the process with this exit proof has ended, on whichever node it ran. */
+    /** Reports that the process with this exit proof has exited, on whichever node it ran. */
     public synchronized void processEnded(String exitProofDigest) {
         if (started) {
             submit(() -> elections.processEnded(exitProofDigest));
@@ -171,7 +181,10 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         }
     }
 
-    /** Stops all leader tasks and ends the thread, so that {@link #close} does not wait for writes of a node that a test has crashed. */
+    /**
+     * Stops all leader tasks and the rules thread. Called when a test crashes the node, so that {@link #close} does not
+     * wait for the node's writes.
+     */
     public void abandon() {
         leaderships.withdrawAll();
         jobs.abort();
@@ -186,7 +199,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
             LockSupport.unpark(thread);
         }
         if (!started && JobRecords.existIn(context.records().snapshot())) {
-            startThread(); // a node without jobs reports lost and overdue runs, too
+            startThread(); // even a node without jobs reports lost and overdue runs
         }
         if (!started && obsoleteCandidates.isResponsible()) {
             startThread();
@@ -314,7 +327,9 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         boolean isLast = false;
         long dueNanos = now();
         while (!isLast && !isDone()) {
-            isLast = thread.isInterrupted(); // only an evaluation stops the tasks that were closed before
+            // Evaluate once more after an interrupt, because only an evaluation stops the tasks of leaderships that
+            // were just closed.
+            isLast = thread.isInterrupted();
             for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
                 threads.reportingFailures(thread.getName(), fact).run();
             }
@@ -388,14 +403,19 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         leaderships.finishTasks(stopTimeout);
     }
 
-    /** Begins no further run of a job, and waits for those in progress and for the leaderships with a stop timeout. */
+    /**
+     * Stops starting job runs. Then waits for the runs in progress, and for the leaderships that have a stop timeout.
+     */
     public void finishWork() {
         long startNanos = now();
         leaderships.finishAround(() -> finishJobs(JobOptions.DEFAULT_STOP_TIMEOUT));
         hasWaitedForWork = now() - startNanos > STOP_TIMEOUT.toNanos();
     }
 
-    /** Releases all leaderships, so that other nodes take over immediately. Those that cannot be released in time end with their leases. */
+    /**
+     * Releases all leaderships, so that other nodes take over immediately. A leadership that cannot be released in time
+     * remains held until its lease expires.
+     */
     @Override
     public void close() {
         synchronized (this) {

@@ -15,16 +15,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The work that still runs when its node closes, by name.
+ * The names of the leaderships, jobs and locks whose work is still running when the node closes.
  *
- * @param locks those of {@code tryRun}
+ * @param locks the locks of {@code tryRun} calls
  */
 record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> locks) {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final Duration WRITE_TIMEOUT = Duration.ofMillis(250);
     private static final int MAX_NAMED = 5;
 
-    /** Shortens a lease if the key is still bound to it. If that fails, the next node waits longer. */
+    /**
+     * Shortens a lease if the key is still bound to that lease. A failed write only makes the next node wait longer.
+     */
     static void shorten(String key, ShorterLease lease, ControllerContext context) {
         context.records()
                 .snapshot()
@@ -35,7 +37,7 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
                 .ifPresent(change -> context.store().submit(change, WRITE_TIMEOUT, outcome -> {}));
     }
 
-    /** Logs a warning for each, and publishes one event if there is a quorum. */
+    /** Logs a warning for each piece of unfinished work, and publishes a single event if there is a quorum. */
     void report(String node, ControllerContext context) throws InterruptedException {
         List<String> all = new ArrayList<>();
         leaderships.forEach(name -> all.add("a task or listener of " + name));

@@ -1,4 +1,4 @@
-/** Joins leaderships, jobs and locks on one thread. */
+/** Runs the controllers of leaderships, jobs and locks on one shared thread. */
 @NullMarked
 package io.arewealive.core.failover;
 

@@ -6,7 +6,7 @@ import io.arewealive.failover.DriverProvider;
 import io.arewealive.failover.Takeover;
 import io.arewealive.part.PartSettings;
 
-/** Writes changes of the leader to the log. */
+/** A driver that logs leader changes. */
 public final class LogDriver implements Driver {
 
     private static final AsyncLogger LOG = AsyncLogger.of(LogDriver.class);

@@ -33,7 +33,11 @@ public final class ScriptDriver implements Driver {
     private final Script script;
     private volatile Optional<NodeExec> exec = Optional.empty();
 
-    /** @param name the name of the driver */
+    /**
+     * Creates a driver that runs the programs of a script.
+     *
+     * @param name the name of the driver
+     */
     public ScriptDriver(String name, Script script) {
         this.name = name;
         this.script = script;
@@ -42,11 +46,12 @@ public final class ScriptDriver implements Driver {
     /**
      * The programs and their settings.
      *
-     * @param start the program for a gain of the leadership, and its arguments
-     * @param stop the program for a loss of the leadership, and its arguments
-     * @param directory the working directory; empty for that of this process
-     * @param environment variables that are added to those of this process
-     * @param timeout the time limit for each program, after which it is killed with all processes that it started
+     * @param start the program to run when this node gains the leadership, and its arguments
+     * @param stop the program to run when this node loses the leadership, and its arguments
+     * @param directory the working directory; empty to use the working directory of this process
+     * @param environment variables that are added to the environment of this process
+     * @param timeout the time limit for each program, after which the program is killed with all processes that it
+     *     started
      */
     public record Script(
             List<String> start,
@@ -99,7 +104,10 @@ public final class ScriptDriver implements Driver {
         run("stop", script.stop(), takeover, false);
     }
 
-    /** Longer than the time limit of the script, so that the script is killed before the call is interrupted. */
+    /**
+     * Returns a timeout that exceeds the script's time limit, so that the script is killed before the call is
+     * interrupted.
+     */
     @Override
     public Duration timeout() {
         return script.timeout().plus(KILL_TIMEOUT);

@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Reports the leader to a web server, as JSON by POST: {@code leadership}, {@code node}, {@code leads}, {@code token}, {@code since},
- * {@code before} and {@code why}. A request without a successful response is repeated, so a receiver may get the same message twice.
+ * Reports leader changes to a web server with an HTTP POST. The JSON body has the fields {@code text},
+ * {@code leadership}, {@code node}, {@code leads}, {@code token}, {@code since}, {@code before} and {@code why}. A
+ * request without a successful response is retried, so a receiver may get the same message twice.
  */
 public final class WebhookDriver implements Driver {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells from the options of the JDWP agent whether a JVM was launched for debugging. */
+/** Determines from the options of the JDWP agent whether a JVM was launched for debugging. */
 final class DebugAgent {
 
     private static final Pattern ARGUMENT =
@@ -16,8 +16,8 @@ final class DebugAgent {
     private DebugAgent() {}
 
     /**
-     * Returns whether the JVM does not start without a debugger: it connects to a debugger, or waits for one. A debug port that is merely open
-     * does not count, because production JVMs often have one.
+     * Returns true if the JVM needs a debugger to start, because it connects to a debugger or waits for one. A debug
+     * port that is merely open does not count, because production JVMs often have one.
      */
     static boolean isLaunchedForDebugging(List<String> jvmArguments) {
         return jvmArguments.stream()
@@ -26,7 +26,10 @@ final class DebugAgent {
                 .anyMatch(agent -> requiresDebugger(List.of(agent.group(1).split(",", -1))));
     }
 
-    /** The defaults are {@code server=n} and {@code suspend=y}. */
+    /**
+     * Returns true if these agent options make the JVM need a debugger. The agent's defaults are {@code server=n} and
+     * {@code suspend=y}.
+     */
     private static boolean requiresDebugger(List<String> options) {
         boolean isOpenPort = options.contains("server=y") && options.contains("suspend=n");
         return !isOpenPort && options.stream().noneMatch(DEFERRED.asMatchPredicate());

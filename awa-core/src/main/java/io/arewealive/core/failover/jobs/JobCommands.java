@@ -13,7 +13,10 @@ import io.arewealive.kv.KvWrite;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts the writes of the rules into commands. Each is atomic, including the event that reports it. */
+/**
+ * Converts the writes that the job rules request into commands. Each command is atomic, and includes the event that
+ * reports the write.
+ */
 public final class JobCommands {
     private JobCommands() {}
 
@@ -36,20 +39,26 @@ public final class JobCommands {
         return new Command.Write(new KvWrite.Revoke(((JobDecision.ReleaseRun) write).lease()));
     }
 
-    /** Returns a write without its event. */
+    /** Returns the key-value write of a decision, without its event. */
     public static KvWrite writeOf(JobDecision.Write write) {
         Command command = of(write);
         return command instanceof Command.WriteAndPublish both ? both.write() : ((Command.Write) command).write();
     }
 
-    /** Returns the writes that replace the record of a job, if neither it nor that of its run has changed. */
+    /**
+     * Returns the writes that replace the job record, provided that neither the job record nor the run record has
+     * changed.
+     */
     static List<KvWrite> store(JobEntry entry, StoredJob job) {
         return List.of(
                 new KvWrite.RequireRevision(JobRecords.RUNS.key(entry.name()), entry.runRevision()),
                 JobRecords.JOBS.writeAt(entry.jobRevision(), entry.name(), job));
     }
 
-    /** The condition on the record of the job lets no run be claimed after a pause. */
+    /**
+     * Returns the write that claims a run. The write is also conditional on the revision of the job record, so that no
+     * run is claimed after the job has been paused.
+     */
     private static KvWrite claim(JobDecision.ClaimRun claim) {
         JobEntry entry = claim.entry();
         ScheduledRun run = claim.run();
@@ -59,7 +68,8 @@ public final class JobCommands {
                 .filter(stored -> !stored.after(run).equals(stored))
                 .map(stored -> JobRecords.JOBS.writeAt(entry.jobRevision(), entry.name(), stored.after(run)))
                 .orElseGet(() -> new KvWrite.RequireRevision(JobRecords.JOBS.key(entry.name()), entry.jobRevision()));
-        // Readers may see the changes one by one, and a run in progress without its lease would count as lost.
+        // Write the lease before the run. Readers may see the changes one by one, and would treat a run in progress
+        // without a lease as lost.
         return new KvWrite.All(List.of(
                 new KvWrite.Grant(claim.lease()),
                 new KvWrite.SetAtRevision(JobRecords.RUN_LEASES.key(entry.name()), 0, holder, KvWrite.NEW_LEASE),

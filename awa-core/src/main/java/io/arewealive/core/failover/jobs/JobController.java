@@ -33,11 +33,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Executes the decisions of the {@link ScheduleRules}, which are used on one thread only. Thread-safe unless stated otherwise. */
+/**
+ * Executes the decisions of the {@link ScheduleRules}, which are used only on the rules thread. Thread-safe unless
+ * stated otherwise.
+ */
 public final class JobController {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** The default size of common connection pools. */
+    /**
+     * A warning is logged above this number of concurrent runs, which is the default size of common connection pools.
+     */
     private static final int MANY_RUNS = 10;
 
     private final Threads threads;
@@ -57,7 +62,7 @@ public final class JobController {
     /**
      * Creates a controller.
      *
-     * @param rulesThread runs a task on the thread of the rules, and calls {@link #evaluate} afterwards
+     * @param rulesThread runs a task on the rules thread, and calls {@link #evaluate} afterwards
      * @param store submits a command, and reports its outcome on any thread
      */
     public JobController(
@@ -83,7 +88,7 @@ public final class JobController {
                 name -> rulesThread.execute(() -> rules.declined(name, clusterTime.get())));
     }
 
-    /** Limits the simultaneous runs of this node. Call it before the first job is registered. */
+    /** Limits the number of concurrent runs on this node. Must be called before the first job is registered. */
     public void limitRuns(int count) {
         rulesThread.execute(() -> {
             rules.limitRuns(count);
@@ -112,7 +117,10 @@ public final class JobController {
         return () -> unregister(name, task, options);
     }
 
-    /** Runs with the first job and not on the caller's thread, so that loading the management classes does not delay the startup. */
+    /**
+     * Lengthens the default job lease if the JVM was launched for debugging. Runs on the rules thread when the first
+     * job is registered, so that loading the management classes does not delay startup.
+     */
     private void checkForDebugger() {
         if (DebugAgent.isLaunchedForDebugging(
                 ManagementFactory.getRuntimeMXBean().getInputArguments())) {
@@ -134,7 +142,10 @@ public final class JobController {
         }
     }
 
-    /** Returns whether the records show enough of this node's latest registration or removal of a job to operate it. */
+    /**
+     * Returns true if the records reflect this node's latest registration or removal of a job well enough for an
+     * operation on the job to proceed.
+     */
     public boolean isRecorded(String name, RecordSnapshot records, ClusterStatus status) {
         JobSnapshot snapshot = JobEntries.snapshot(records, status, status.quorum());
         JobEntry entry = snapshot.entry(name);
@@ -153,12 +164,12 @@ public final class JobController {
         return runs.hasTasks();
     }
 
-    /** Returns the jobs for which nodes have different schedules, by name, with a description. */
+    /** Returns a description of the conflict for each job whose schedule differs between nodes, keyed by job name. */
     public Map<String, String> conflicts() {
         return conflicts;
     }
 
-    /** Evaluates the rules. Called on their thread. */
+    /** Evaluates the rules and executes their decisions. Called on the rules thread. */
     public void evaluate(RecordSnapshot records, NodeSnapshot node, LeaseTiming timing) {
         boolean wasUnused = isUnused;
         isUnused = rules.isDone() && !JobRecords.existIn(records);
@@ -180,12 +191,15 @@ public final class JobController {
         conflicts = rules.conflicts();
     }
 
-    /** Returns when {@link #evaluate} must be called again, even if nothing changes. Called on the thread of the rules. */
+    /** Returns when {@link #evaluate} must be called again, even if nothing changes. Called on the rules thread. */
     public long deadlineNanos() {
         return Math.min(rules.deadlineNanos(), writes.deadlineNanos());
     }
 
-    /** The rules need an outcome for each write, because they limit the pending ones. */
+    /**
+     * Submits a command, and reports an unknown outcome if the submission throws. The rules need an outcome for every
+     * write, because they limit the number of pending writes.
+     */
     private void submit(Command command, Consumer<Outcome> written) {
         Consumer<Outcome> then = outcome -> rulesThread.execute(() -> written.accept(outcome));
         try {
@@ -227,7 +241,7 @@ public final class JobController {
     private void add(JobDecision.Write write, boolean mayShare) {
         try {
             writes.add(write, mayShare, threads.nowNanos());
-        } catch (RuntimeException | Error e) { // its record cannot be encoded
+        } catch (RuntimeException | Error e) { // the record cannot be encoded
             rulesThread.execute(() -> rules.written(write.number(), unknown(e)));
             throw e;
         }
@@ -249,9 +263,10 @@ public final class JobController {
     }
 
     /**
-     * Begins no further run, and waits for those in progress, each up to its stop timeout or else the given one.
+     * Stops starting runs, and waits for each run in progress for up to its stop timeout.
      *
-     * @param timeout the time from this call for which it waits for interrupted runs
+     * @param stopTimeout the stop timeout of jobs that do not set their own
+     * @param timeout how long to wait for interrupted runs to finish, counted from this call
      */
     public void finish(Duration stopTimeout, Duration timeout) {
         long untilNanos = threads.nowNanos() + TimeUnit.NANOSECONDS.convert(timeout);
@@ -264,13 +279,13 @@ public final class JobController {
         }
     }
 
-    /** Begins no further run, and interrupts those in progress. */
+    /** Stops starting runs, and interrupts the runs in progress. */
     public void abort() {
         withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT);
         runs.interruptAll();
     }
 
-    /** Returns the jobs whose runs continue although they were interrupted. */
+    /** Returns the names of the jobs whose runs were interrupted but are still running. */
     public List<String> unfinished() {
         return runs.unfinished();
     }

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The jobs according to the replicated records, by name. */
+/** An index of the replicated job records by job name. */
 public final class JobEntries {
 
     private final Sources sources;
@@ -59,7 +59,7 @@ public final class JobEntries {
     }
 
     /**
-     * Returns the input of the rules.
+     * Returns the snapshot that the job rules evaluate.
      *
      * @param quorum whether this node is up to date and records can be written
      */
@@ -116,7 +116,10 @@ public final class JobEntries {
         }
     }
 
-    /** A short run of another node may be over before this one needs its records. */
+    /**
+     * Parses a job's records on first use, because a short run on another node may finish before this node needs the
+     * records.
+     */
     private static final class LazyEntry implements Supplier<JobEntry> {
 
         private final String name;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Computes the changes of records for the requests of operators. */
+/** Computes the record changes for an operator's request to run, pause, resume or forget a job. */
 public record JobOperations(JobSnapshot snapshot, Instant now) {
     /** Returns the operations on these records. */
     public static JobOperations of(RecordSnapshot records, ClusterStatus status, Instant now) {
@@ -28,7 +28,7 @@ public record JobOperations(JobSnapshot snapshot, Instant now) {
     /**
      * Returns the change for an operation.
      *
-     * @throws RejectedException if it is not possible
+     * @throws RejectedException if the operation is not possible
      */
     public Change change(JobOperation operation, String name, String author) {
         JobEntry entry = snapshot.entry(name);

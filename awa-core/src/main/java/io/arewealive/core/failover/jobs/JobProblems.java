@@ -39,7 +39,8 @@ public final class JobProblems {
         records.all(JobRecords.JOBS)
                 .forEach((job, stored) ->
                         addUnusable(problems, wording, JobRecords.JOBS.key(job), job, stored.problem()));
-        // The entries have parsed these records already, and each run changes one.
+        // Parse only the run records of unreadable entries. The entries have already parsed these records, and every
+        // run changes one.
         RawRecords<ScheduledRun> runs = records.raw(JobRecords.RUNS);
         JobEntries.of(records).forEach((job, entry) -> {
             if (!entry.get().isReadable()) {
@@ -57,7 +58,11 @@ public final class JobProblems {
         return problems;
     }
 
-    /** Returns the problems of the jobs for which nodes have different schedules, given with a description. */
+    /**
+     * Returns a problem for each job whose schedule differs between nodes.
+     *
+     * @param conflicts a description of each conflict, keyed by job name
+     */
     public static List<Problem> ofConflicts(Map<String, String> conflicts) {
         List<Problem> problems = new ArrayList<>();
         conflicts.forEach(

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The records of scheduled jobs. */
+/** The record types of scheduled jobs. */
 public final class JobRecords {
     private static final int MAX_EARLIER_MESSAGE = 120;
 
-    /** A job, by its name. */
+    /** The job records, keyed by job name. */
     static final RecordType<StoredJob> JOBS = RecordType.in(
             "job/",
             (job, fields) -> fields.put("schedule", job.definition().schedule())
@@ -47,10 +47,13 @@ public final class JobRecords {
                     fields.findTime("requested"),
                     fields.text("alert", "")));
 
-    /** The last run of a job, by its name. */
+    /** The last run of each job, keyed by job name. */
     static final RecordType<ScheduledRun> RUNS = RecordType.in("schedule/", JobRecords::writeRun, JobRecords::readRun);
 
-    /** The run in progress of a scheduled job, by its name. The record is bound to a lease whose number is the fencing token. */
+    /**
+     * The holder of each run in progress, keyed by job name. The record is bound to a lease whose number is the fencing
+     * token.
+     */
     static final RecordType<RunLease.Holder> RUN_LEASES = RecordType.in(
             "schedule-lease/",
             (holder, fields) -> fields.put("node", holder.node())
@@ -60,13 +63,16 @@ public final class JobRecords {
             fields -> new RunLease.Holder(
                     fields.node("node"), fields.number("start"), fields.time("due"), fields.text("exitProof")));
 
-    /** The schedule in the record of a job. A type of its own is parsed only when that record changes. */
+    /**
+     * A read-only view of the schedule in each job record. It is a separate type so that the schedule is parsed only
+     * when the job record changes.
+     */
     static final RecordType<Optional<DueTimes>> TIMES =
             RecordType.in("job/", (times, fields) -> {}, fields -> DueTimes.parse(fields.text("schedule")));
 
     private JobRecords() {}
 
-    /** Returns the beginnings of all keys. */
+    /** Returns the key prefixes of all these record types. */
     public static List<String> prefixes() {
         return List.of(JOBS.prefix(), RUNS.prefix(), RUN_LEASES.prefix());
     }

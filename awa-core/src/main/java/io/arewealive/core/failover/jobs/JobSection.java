@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The part of the status that describes jobs: their states, the last run of each, and its last runs.
+ * The part of the status that describes jobs: the state, the last run and the run history of each job.
  *
- * @param failures the unresolved failures of those jobs whose state does not show them, by name
+ * @param failures the unresolved failures that a job's current state hides, keyed by job name
  */
 public record JobSection(
         List<JobStatus> jobs,
@@ -34,7 +34,7 @@ public record JobSection(
     /** The section without any job. */
     public static final JobSection EMPTY = new JobSection(List.of(), List.of(), List.of(), Map.of());
 
-    /** Creates the section from the input of the rules. */
+    /** Creates the section from a job snapshot. */
     public static JobSection of(JobSnapshot snapshot, Instant now) {
         List<JobStatus> jobs = new ArrayList<>();
         List<ScheduleStatus> lastRuns = new ArrayList<>();
@@ -66,7 +66,7 @@ public record JobSection(
         return new JobSection(jobs, lastRuns, runs, failures);
     }
 
-    /** Returns these sections with those of jobs. */
+    /** Returns the given sections with the job sections added. */
     public Sections addTo(Sections others) {
         return others.with(Section.JOBS, jobs).with(Section.SCHEDULES, lastRuns).with(Section.RUNS, runs);
     }

@@ -18,12 +18,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs due jobs, none of which waits for another, and reports their end. Thread-safe. */
+/**
+ * Runs due jobs, each on its own thread so that no job waits for another, and reports when a run has finished.
+ * Thread-safe.
+ */
 final class JobThreads {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final int MAX_MESSAGE_LENGTH = 1_000;
 
-    /** The rules interrupt a run whose time is over. This limits the wait if they do not. */
+    /**
+     * How long to wait beyond a run's stop timeout. The rules normally interrupt the run at the timeout; this margin
+     * limits the wait if they do not.
+     */
     private static final Duration INTERRUPTION_MARGIN = Duration.ofMillis(500);
 
     private final Threads threads;
@@ -32,10 +38,10 @@ final class JobThreads {
     private final BiConsumer<String, Optional<String>> ended;
     private final Map<String, Task> tasks = new HashMap<>();
 
-    /** The runs that have neither ended nor been interrupted. */
+    /** The runs that have neither finished nor been interrupted, keyed by job name. */
     private final Map<String, Running> running = new HashMap<>();
 
-    /** The threads of the runs that were interrupted, and have not ended. */
+    /** The threads of the interrupted runs that have not finished yet, keyed by job name. */
     private final Map<String, Thread> interrupted = new HashMap<>();
 
     /** One registration of a job. */
@@ -62,7 +68,9 @@ final class JobThreads {
     }
 
     /**
-     * @param ended receives the name of the job, and what its task has thrown
+     * Creates an instance without jobs.
+     *
+     * @param ended receives the job name and a description of the task's exception, if any, when a run has finished
      * @param declined receives the name of a job whose task was not called
      */
     JobThreads(Threads threads, BiConsumer<String, Optional<String>> ended, Consumer<String> declined) {
@@ -76,12 +84,12 @@ final class JobThreads {
         tasks.put(name, task);
     }
 
-    /** Returns whether this was the current registration. */
+    /** Removes a registration. Returns false if it was not the job's current registration. */
     synchronized boolean remove(String name, Task task) {
         return tasks.remove(name, task);
     }
 
-    /** Called when the node stops. */
+    /** Removes all jobs and closes the thread pool. Called when the node stops. */
     synchronized void removeAll() {
         callbacks.close();
         tasks.clear();
@@ -111,7 +119,7 @@ final class JobThreads {
         List.copyOf(running.keySet()).forEach(this::interrupt);
     }
 
-    /** Begins a run, unless its job has been removed. */
+    /** Starts a run, or declines it if the job has been removed. */
     synchronized void begin(String name, JobRun run) {
         Task task = tasks.get(name);
         if (task == null) {
@@ -129,11 +137,13 @@ final class JobThreads {
                         declined.accept(name);
                     }
                 },
-                // The lease must not be renewed for ever.
+                // If the call fails, report the run as finished, or its lease would be renewed forever.
                 failure -> end(name, Optional.of(failure.toString())));
     }
 
-    /** Returns false if the run was interrupted before it had a thread. */
+    /**
+     * Records the calling thread as the run's thread. Returns false if the run was interrupted before it had a thread.
+     */
     private synchronized boolean enter(String name) {
         Running run = running.get(name);
         if (run != null) {
@@ -147,7 +157,7 @@ final class JobThreads {
         try {
             task.run(run);
         } catch (Throwable e) {
-            thrown = Optional.of(e.getClass().getName()); // its toString may fail
+            thrown = Optional.of(e.getClass().getName()); // in case toString() throws
             thrown = Optional.of(ScheduledRun.shortened(e.toString(), MAX_MESSAGE_LENGTH));
             LOG.warn(
                     "node={} job {}: attempt {} of the run of {} failed",
@@ -175,7 +185,9 @@ final class JobThreads {
         notifyAll();
     }
 
-    /** Waits until each run has ended or has been interrupted, except for one that has caused the shutdown. */
+    /**
+     * Waits until each run has finished or has been interrupted. Does not wait for a run that triggered the shutdown.
+     */
     synchronized void awaitRuns(Duration defaultTimeout) throws InterruptedException {
         long startNanos = threads.nowNanos();
         for (Map.Entry<String, Running> each : Map.copyOf(running).entrySet()) {
@@ -186,7 +198,7 @@ final class JobThreads {
         }
     }
 
-    /** Waits until the interrupted runs have ended. */
+    /** Waits until the interrupted runs have finished, or until the deadline. */
     synchronized void awaitCleanup(long untilNanos) throws InterruptedException {
         await(() -> unfinished().isEmpty(), untilNanos);
     }
@@ -202,7 +214,10 @@ final class JobThreads {
         return thread != null && Threads.isWaitingForShutdown(thread);
     }
 
-    /** Returns the jobs whose runs were interrupted and have not ended, except for one that has caused the shutdown. */
+    /**
+     * Returns the names of the jobs whose runs were interrupted and have not finished, except for a run that triggered
+     * the shutdown.
+     */
     synchronized List<String> unfinished() {
         return interrupted.entrySet().stream()
                 .filter(each -> !Threads.isWaitingForShutdown(each.getValue()))

@@ -14,17 +14,25 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Submits the writes of jobs. Claims and ends of runs share commands, which is possible because the rules read their results in the records. While
- * such a command is pending, further ones wait briefly for each other. They also wait for the ends of runs that have just begun, because short
- * runs would otherwise split into two groups that wait for each other's commands. Has no clock. Not thread-safe.
+ * Submits the writes of jobs, and batches the claims and completions of runs into shared commands. Batching is possible
+ * because the rules read the result of each write from the records.
+ *
+ * <p>While one batch is pending, further writes wait briefly to form the next batch. A batch also waits for the
+ * completion of runs that have just started. Otherwise short runs would split into two groups that wait for each
+ * other's commands.
+ *
+ * <p>Reads no clock. Not thread-safe.
  */
 public final class JobWrites {
-    /** A slow or lost command delays the next one by no more than this. */
+    /** The maximum time by which a slow or lost batch delays the next batch. */
     private static final long MAX_WAIT_NANOS = Duration.ofMillis(50).toNanos();
 
     private static final long SHORT_RUN_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** For how long nothing is shared after a refusal. The leader may know of a node with an earlier version that the status does not show. */
+    /**
+     * How long batching is disabled after a batch was refused. The Raft leader may know of a node with an older AWA
+     * version that the status does not show.
+     */
     private static final long REFUSAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final int MAX_BYTES = 128 * 1024;
@@ -39,13 +47,18 @@ public final class JobWrites {
     private int pending;
     private OptionalLong refusedNanos = OptionalLong.empty();
 
-    /** The jobs whose runs have just begun, and until when their ends are awaited. */
+    /**
+     * The jobs whose runs have just started. The next batch waits for their completion until
+     * {@link #awaitedUntilNanos}.
+     */
     private final Set<String> awaited = new HashSet<>();
 
     private long awaitedUntilNanos;
 
     /**
-     * @param store submits a command, and reports its outcome exactly once, on the thread of this object
+     * Creates an instance without pending writes.
+     *
+     * @param store submits a command, and reports its outcome exactly once, on the thread that uses this object
      * @param written receives the outcome and the number of each write
      */
     public JobWrites(BiConsumer<Command, Consumer<Outcome>> store, ObjLongConsumer<Outcome> written) {
@@ -54,9 +67,9 @@ public final class JobWrites {
     }
 
     /**
-     * Submits a write, or keeps it for {@link #flush}.
+     * Submits a write immediately, or adds it to the batch that {@link #flush} submits.
      *
-     * @param mayShare whether all nodes can read shared commands, as far as the status tells
+     * @param mayShare whether all nodes support batched commands, according to the status
      */
     public void add(JobDecision.Write write, boolean mayShare, long nowNanos) {
         Command command = JobCommands.of(write);
@@ -75,14 +88,14 @@ public final class JobWrites {
         }
     }
 
-    /** Reports that a run has begun. */
+    /** Reports that a run has started, so that the next batch briefly waits for its completion. */
     public void begun(String job, long nowNanos) {
         forgetLongRuns(nowNanos);
         awaitedUntilNanos = awaited.isEmpty() ? nowNanos + SHORT_RUN_NANOS : awaitedUntilNanos;
         awaited.add(job);
     }
 
-    /** Reports that a run has ended, so that its place is free for a further claim. */
+    /** Reports that a run has finished, which frees its slot for another claim. */
     public void ended(String job) {
         awaited.remove(job);
     }
@@ -93,7 +106,7 @@ public final class JobWrites {
         }
     }
 
-    /** Submits the kept writes, unless they should wait. Call it after each evaluation of the rules. */
+    /** Submits the current batch, unless it should wait longer. Must be called after each evaluation of the rules. */
     public void flush(long nowNanos) {
         forgetLongRuns(nowNanos);
         if (!waiting.isEmpty() && ((pending == 0 && awaited.isEmpty()) || nowNanos - dueNanos >= 0)) {

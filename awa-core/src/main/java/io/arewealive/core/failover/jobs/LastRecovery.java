@@ -7,8 +7,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The record of when the cluster last continued automatically without its quorum. The lost nodes may have started scheduled runs until then
- * of which no record remains, so earlier due times are skipped. If all had stopped cleanly, it is the time of the last stop.
+ * The record of when the cluster last recovered automatically from the loss of its quorum. Until that time, the lost
+ * nodes may have started scheduled runs whose records are gone, so earlier due times are skipped. If all nodes had
+ * stopped cleanly, the record holds the time of the last stop instead.
  */
 public final class LastRecovery {
     private static final RecordType<Instant> RECORD =

@@ -13,18 +13,27 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Tells a job that was removed from one whose last instance was lost, by the events of the node table. Thread-safe. */
+/**
+ * Distinguishes a job that was removed from a job whose last instance was lost, based on the node table's events.
+ * Thread-safe.
+ */
 public final class LostJobs {
     private final Supplier<List<Event>> events;
     private final Map<NodeId, Turnover> departures = new HashMap<>();
     private Optional<Event> evaluated = Optional.empty();
 
-    /** @param events returns the latest cluster events */
+    /**
+     * Creates an instance that reads the given events.
+     *
+     * @param events returns the latest cluster events
+     */
     public LostJobs(Supplier<List<Event>> events) {
         this.events = events;
     }
 
-    /** Returns the name of the instance that had this job last, if it has ended without leaving. */
+    /**
+     * Returns the name of the last instance that had this job, if that instance was lost instead of leaving cleanly.
+     */
     synchronized Optional<String> lostWith(StoredJob job) {
         List<Event> all = events.get();
         if (!all.isEmpty() && !evaluated.equals(Optional.of(all.get(all.size() - 1)))) {

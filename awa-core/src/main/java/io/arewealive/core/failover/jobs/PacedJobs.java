@@ -5,11 +5,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Limits the time that a regular reader spends on many jobs, by reusing the last result. Not thread-safe. */
+/**
+ * Caches the job status for a periodic reader, to limit the time that the reader spends when there are many jobs. Not
+ * thread-safe.
+ */
 public final class PacedJobs {
     private static final long NANOS_FOR_EACH_JOB = Duration.ofMillis(4).toNanos();
 
-    /** Less than the default hold of alerts, so that a single observation raises none. */
+    /**
+     * The maximum age of a cached result. It is below the default hold time of alerts, so that a single observation
+     * raises no alert.
+     */
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(4).toNanos();
 
     private Result last = Result.EMPTY;
@@ -20,7 +26,10 @@ public final class PacedJobs {
         public static final Result EMPTY = new Result(JobSection.EMPTY, List.of());
     }
 
-    /** Returns the result of the source, or the previous one if that is recent for its number of jobs. */
+    /**
+     * Returns the cached result if it is recent enough, and otherwise a new result from the source. The more jobs there
+     * are, the longer a result is cached.
+     */
     public Result get(Supplier<Result> source, long nowNanos) {
         long maxAge = Math.min(MAX_AGE_NANOS, last.section().jobs().size() * NANOS_FOR_EACH_JOB);
         if (maxAge == 0 || nowNanos - lastNanos >= maxAge) {

@@ -24,7 +24,7 @@ record DriverListener(DriverRun run) implements StoppableListener {
         return Optional.of(run.status().name());
     }
 
-    /** After a loss, returns only when the driver has stopped. */
+    /** Waits until the driver has stopped if the leadership was lost. */
     @Override
     public void changed(boolean leads, long token) {
         try {

@@ -13,7 +13,7 @@ final class DriverProblems {
     private DriverProblems() {}
 
     /**
-     * Returns the problem of the last call.
+     * Returns the problem of the driver's last start or stop call, if that call failed.
      *
      * @param isWork whether the driver starts something, as opposed to only reporting the leader
      */
@@ -31,7 +31,10 @@ final class DriverProblems {
                                 + "fix the cause; the call is retried automatically"));
     }
 
-    /** Returns the problem of a driver in this process, also after it has given up the leadership because of it. */
+    /**
+     * Returns the problem of a driver in this process. A failed start is still reported after the node has resigned the
+     * leadership because of that failure.
+     */
     static Optional<Problem> of(DriverRun run) {
         return of(run.status(), !run.onlyTells())
                 .or(() -> run.startFailure()

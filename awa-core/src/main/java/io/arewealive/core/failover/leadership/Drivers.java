@@ -22,8 +22,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
- * The drivers that this node serves: its own, and those in other processes, which poll. If only a driver needs a leadership on this node,
- * the node joins the election for the driver alone. Thread-safe.
+ * The drivers that this node serves: drivers in this process, and remote drivers, which run in other processes and poll
+ * this node. If only a driver needs a leadership on this node, the node joins the election on behalf of that driver.
+ * Thread-safe.
  */
 final class Drivers {
 
@@ -37,12 +38,12 @@ final class Drivers {
     private final Map<String, DriverRun> localDrivers = new ConcurrentSkipListMap<>();
     private final Map<String, RemoteHookSession> attended = new ConcurrentSkipListMap<>();
 
-    /** Leaderships in which this node participates for its drivers alone. */
+    /** The leaderships in which this node participates only on behalf of drivers. */
     private final Set<String> driverOnly = ConcurrentHashMap.newKeySet();
 
     /**
-     * The digest of a secret that is never revealed. Work of drivers in other processes may outlive this process, so its end must not
-     * release their leaderships.
+     * The exit proof digest for leaderships with remote drivers. Its secret is never revealed: the work of a remote
+     * driver may outlive this process, so the exit of this process must not release the leadership.
      */
     private final String unrevealedDigest = CrashNotifier.digestOf(CrashNotifier.newSecret());
 
@@ -99,11 +100,11 @@ final class Drivers {
         part.ifPresent(each -> each.removeListener(listener));
         boolean isLast = status().stream().noneMatch(other -> other.leadership().equals(leadership));
         if (isLast && driverOnly.remove(leadership)) {
-            part.ifPresent(Participation::close); // it only served drivers
+            part.ifPresent(Participation::close); // the participation only served drivers
         }
     }
 
-    /** Receives the status of a driver in another process, and waits for a change that the driver does not know yet. */
+    /** Handles a remote driver's poll: records its status, and waits for a change that the driver has not seen yet. */
     Attendance attend(DriverStatus status, Duration stop, Duration wait) throws InterruptedException {
         return attended(status, stop)
                 .respond(
@@ -157,7 +158,7 @@ final class Drivers {
         }
     }
 
-    /** Removes a driver in another process. */
+    /** Removes a remote driver. */
     void dismiss(String driver) {
         RemoteHookSession gone = attended.remove(driver);
         if (gone != null) {
@@ -183,7 +184,7 @@ final class Drivers {
                 .toList();
     }
 
-    /** Stops the drivers of this process, all at the same time. */
+    /** Stops all drivers in this process concurrently. */
     void close() {
         localDrivers.values().forEach(run -> run.tell(Optional.empty()));
         localDrivers.values().forEach(DriverRun::close);

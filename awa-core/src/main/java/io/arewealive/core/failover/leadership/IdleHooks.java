@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reports on every node the hooks that run nowhere, because they follow a leadership whose leader has no hook of their name. */
+/**
+ * Reports, on every node, the hooks that are not running anywhere because the current leader of their leadership has no
+ * hook with that name.
+ */
 public final class IdleHooks {
 
     private IdleHooks() {}
@@ -37,7 +40,7 @@ public final class IdleHooks {
         if (state.candidates().stream().allMatch(each -> each.hooks().isEmpty())) {
             return List.of();
         }
-        // A leader that is no longer a candidate is about to hand over.
+        // Report nothing if the leader has withdrawn its candidacy, because it is about to hand over.
         Optional<Candidate> leader = state.held()
                 .flatMap(held -> state.candidates().stream()
                         .filter(each -> each.node().equals(held.holder().node()))
@@ -58,7 +61,10 @@ public final class IdleHooks {
                 .toList();
     }
 
-    /** The record of a node of an earlier version names no hooks, whichever it has. */
+    /**
+     * Returns true if the candidate is online and its record lists its hooks. Older AWA versions list no hooks, even if
+     * they have some.
+     */
     private static boolean listsItsHooks(Candidate candidate, ClusterStatus status) {
         return findOnline(candidate.node(), status)
                 .filter(node -> node.protocol().orElse(0) >= Protocol.NAMED_HOOKS)

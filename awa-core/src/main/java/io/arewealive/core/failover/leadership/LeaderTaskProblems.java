@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reports on every node the leader tasks that do not stop or have failed on any of them. */
+/** Reports, on every node, the leader tasks that have failed or do not stop on any node. */
 public final class LeaderTaskProblems {
 
     private LeaderTaskProblems() {}
@@ -27,7 +27,7 @@ public final class LeaderTaskProblems {
     /**
      * Returns the problems; none without a quorum, because the records may be outdated.
      *
-     * @param isReportedElsewhere whether the work of a leadership has problems of its own
+     * @param isReportedElsewhere tests whether another component reports the problems of a leadership's work
      */
     public static List<Problem> of(
             RecordSnapshot records, ClusterStatus status, Predicate<String> isReportedElsewhere, Wording wording) {
@@ -45,7 +45,9 @@ public final class LeaderTaskProblems {
                 failed.put(name, state.candidates());
             }
         });
-        if (!failed.isEmpty()) { // every read of the status comes here, and the node table may be large
+        // Skip this step unless a task has failed, because every status read passes here and the node table may be
+        // large.
+        if (!failed.isEmpty()) {
             var failures = new TaskFailureProblems(status);
             failed.forEach(failures::add);
             problems.addAll(failures.problems());
@@ -65,7 +67,10 @@ public final class LeaderTaskProblems {
                         .anyMatch(node -> node.id().equals(each.node()) && node.state() == NodeState.ONLINE));
     }
 
-    /** Returns the problem of a task that has outlasted its lease, which only its own node knows. */
+    /**
+     * Returns the problem of a task that is still running a minute after its leadership was released or lost. Only the
+     * task's own node knows about this problem.
+     */
     static Optional<Problem> ofLocal(Participation part, RecordSnapshot records, String node) {
         long token = part.stoppingFor(Duration.ofMinutes(1));
         if (token == 0 || token == records.lease(LeadershipRecords.HOLDERS, part.name())) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs a task while this node leads. A loss counts as handled only when the task has ended: a task that ignores its interruption prevents
- * this node from leading again.
+ * Runs a task while this node is the leader. A loss of the leadership counts as handled only when the task has
+ * finished, so a task that ignores its interruption prevents this node from leading again.
  */
 final class LeaderTaskRun implements StoppableListener {
 
@@ -56,7 +56,7 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** The leadership may have been lost while earlier listeners were called. */
+    /** Starts the task's thread, unless the leadership was lost while earlier listeners were being called. */
     private synchronized void start(long token) {
         if (isLeader) {
             Thread thread = threads.single(
@@ -66,7 +66,7 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** Returns whether the task has caused the shutdown, and so cannot end before it. */
+    /** Returns true if the task triggered the shutdown, and therefore cannot finish before the shutdown is complete. */
     boolean isWaitingForShutdown() {
         return running.filter(Threads::isWaitingForShutdown).isPresent();
     }
@@ -104,7 +104,10 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** An endless task never succeeds, so a run of a minute resets its backoff, even if a leader change stops that run. */
+    /**
+     * Runs the task, and resets the backoff if the task ran for at least a minute, even if a leader change stopped it.
+     * An endless task never returns successfully, so its backoff would otherwise not be reset.
+     */
     private void runTask(long token, long startNanos) throws Exception {
         try {
             task.run(token);
@@ -121,7 +124,7 @@ final class LeaderTaskRun implements StoppableListener {
         participation.taskFailed(describe(failure), ranFor, pause);
         long times = failureCount.incrementAndGet();
         if (pause.equals(INITIAL_RETRY_DELAY)
-                || Long.bitCount(times) == 1) { // the first of a series, and the 2nd, 4th, 8th, …
+                || Long.bitCount(times) == 1) { // the first failure of a series, and the 2nd, 4th, 8th, …
             LOG.warn(
                     "node={} the task of {} failed and is restarted, here or on another node; times so far: {}",
                     threads.node(),
@@ -131,7 +134,10 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** A task may return because it is complete, or because it wrongly takes the leadership for lost. */
+    /**
+     * Handles a task that returned while this node is still the leader. The task may be complete, or it may have
+     * wrongly concluded that the leadership was lost.
+     */
     private void checkReturn(long token) throws InterruptedException {
         if (participation.hasLapsed(token)) {
             participation.resign();
@@ -147,7 +153,7 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** Returns a short text that is never empty, and that a record stores unchanged. */
+    /** Returns a short, non-empty description of a failure, which can be stored in a record unchanged. */
     private static String describe(Throwable failure) {
         try {
             String text = FailureText.of(failure, MAX_FAILURE_LENGTH)
@@ -159,7 +165,10 @@ final class LeaderTaskRun implements StoppableListener {
         }
     }
 
-    /** An interruption does not prove this: the application, a library or a lost lock may have caused it. */
+    /**
+     * Returns true if the leadership was lost or closed. An interruption does not prove this, because the application,
+     * a library or a lost lock may also interrupt the task.
+     */
     private synchronized boolean hasLeadershipEnded() {
         return !isLeader || participation.isClosed();
     }

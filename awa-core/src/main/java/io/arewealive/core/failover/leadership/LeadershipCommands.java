@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Converts writes requested by the rules into commands. Each is a single log entry, including the event that reports it. */
+/**
+ * Converts the writes that the leadership rules request into commands. Each command is a single log entry, and includes
+ * the event that reports the write.
+ */
 public final class LeadershipCommands {
 
     private LeadershipCommands() {}

@@ -38,7 +38,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Connects the leaderships and hooks of the application with the {@link LeadershipRules}, and executes their decisions. Thread-safe. */
+/**
+ * Connects the application's leaderships and hooks to the {@link LeadershipRules}, and executes the decisions of the
+ * rules. Thread-safe.
+ */
 public final class LeadershipController {
 
     private static final AsyncLogger LOG = AsyncLogger.of(LeadershipController.class);
@@ -50,13 +53,13 @@ public final class LeadershipController {
     /** Leaderships whose work on this node is stopped by another process. */
     private final Set<String> externallyStopped = ConcurrentHashMap.newKeySet();
 
-    /** The leases of those leaderships. */
+    /** The leases that this node holds for the leaderships in {@link #externallyStopped}. */
     private final Map<String, KeptLease> keptLeases = new ConcurrentHashMap<>();
 
-    /** The participations with a stop timeout, for which a closing node waits. */
+    /** The participations that have a stop timeout. A closing node waits for these participations. */
     private final Set<Participation> awaited = ConcurrentHashMap.newKeySet();
 
-    /** The threads of the running tasks, also of participations that are closed. */
+    /** The threads of all running tasks, including the tasks of closed participations. */
     private final Map<Thread, Participation> runningTasks = new ConcurrentHashMap<>();
 
     private final CallbackPool callbacks;
@@ -67,7 +70,7 @@ public final class LeadershipController {
     private volatile List<Participation> closed = List.of();
     private volatile SortedMap<String, LeadershipState> leadershipStates = Collections.emptySortedMap();
 
-    // used by the thread of the rules only
+    // used only by the rules thread
     private final LeadershipRules leaderships;
     private final Map<String, Participation> heldParticipations = new HashMap<>();
     /** Tasks that run after the next evaluation of the rules. */
@@ -75,10 +78,14 @@ public final class LeadershipController {
 
     /** The thread that evaluates the rules. */
     public interface RuleThread {
-        /** Starts it, unless it runs. Throws {@link IllegalStateException} if the node is closed. */
+        /**
+         * Starts the thread if it is not running yet.
+         *
+         * @throws IllegalStateException if the node is closed
+         */
         void begin();
 
-        /** Runs an action there, before the next evaluation. */
+        /** Runs an action on the rules thread, before the next evaluation. */
         void submit(Runnable fact);
     }
 
@@ -97,12 +104,12 @@ public final class LeadershipController {
         this.drivers = new Drivers(this, threads, context);
     }
 
-    /** Returns the name under which the controller of a node writes to the store. */
+    /** Returns the author name under which a node's controllers write to the store. */
     public static String author(String node) {
         return KvKeys.ownAuthor(node);
     }
 
-    /** Returns the key of the record that names the holder. The number of its lease is the fencing token. */
+    /** Returns the key of a leadership's holder record. The number of the record's lease is the fencing token. */
     public static String holderKey(String leadership) {
         return LeadershipRecords.HOLDERS.key(leadership);
     }
@@ -142,7 +149,12 @@ public final class LeadershipController {
         return participate(name, options, () -> {});
     }
 
-    /** @param first runs before the rules decide about this leadership */
+    /**
+     * Joins an election, or updates the options of an existing participation.
+     *
+     * @param first runs on the rules thread before the rules next evaluate this leadership; not run if the options are
+     *     unchanged
+     */
     private Participation participate(String name, LeadershipOptions options, Runnable first) {
         Objects.requireNonNull(options, "options");
         begin(name);
@@ -174,7 +186,7 @@ public final class LeadershipController {
             leaderships.hasWork(name, true);
         };
         Participation part = participate(name, options, how);
-        submit(how); // also if this node participated before
+        submit(how); // needed if this node was already participating
         guard(
                 part,
                 acting,
@@ -184,14 +196,17 @@ public final class LeadershipController {
         return new Guarded(part);
     }
 
-    /** Returns the time until the lease of such a leadership may expire, also while its work stops for a handover; zero if it may have. */
+    /**
+     * Returns the time until the lease of an externally stopped leadership may expire, or zero if it may already have
+     * expired. The lease also counts while the work is stopping for a handover.
+     */
     public Duration leaseRemaining(String name, long token) {
         KeptLease lease = keptLeases.get(name);
         return lease == null ? Duration.ZERO : lease.remaining(token, now());
     }
 
     /**
-     * How another process stops the work for a leadership.
+     * Describes how another process stops the work for a leadership.
      *
      * @param proof returns the digest of the secret that the process sends once the work is stopped
      * @param stop how long stopping may take
@@ -199,10 +214,10 @@ public final class LeadershipController {
      */
     public record ExternalStop(Supplier<String> proof, Duration stop, boolean isFrozen) {}
 
-    /** The participation in such a leadership. */
+    /** A handle for this node's participation in an externally stopped leadership. */
     public record Guarded(Participation part) {
 
-        /** Returns for how long this node is certain to hold the leadership. */
+        /** Returns how much longer this node is certain to hold the leadership. */
         public Duration left() {
             return part.left();
         }
@@ -212,7 +227,7 @@ public final class LeadershipController {
             part.change(options);
         }
 
-        /** Releases the leadership, and does not claim it again for this time. */
+        /** Releases the leadership, and does not claim it again until the pause is over. */
         public void resign(Duration pause) {
             part.resign(pause);
         }
@@ -258,9 +273,11 @@ public final class LeadershipController {
     }
 
     /**
-     * Adds a listener for work in another process. After a loss, other nodes wait for the proof of that process, or as long as its stop may
-     * take. A leadership that this node acquired before this call is released first, without notifying the listener: if this node ended
-     * during that time, other nodes would not wait.
+     * Adds a listener for work that runs in another process. If this node is lost, other nodes wait until that process
+     * proves that the work has stopped, or for as long as stopping may take.
+     *
+     * <p>If this node acquired the leadership before this call, it first releases the leadership without notifying the
+     * listener. Other nodes would not wait if this node were lost while it held that earlier lease.
      */
     void guard(
             Participation part, LeadershipListener listener, Supplier<String> proof, Duration stop, Duration allowed) {
@@ -332,7 +349,10 @@ public final class LeadershipController {
         });
     }
 
-    /** Gives more time to the tasks of a closed participation, whose stop may begin only with the next evaluation. */
+    /**
+     * Extends the stop timeout for the tasks of a closed participation. The extension is applied after the next
+     * evaluation, because the stop may not begin until then.
+     */
     void extendStop(String name, Duration time) {
         submit(() -> afterDecisions.add(() -> leaderships.extendStop(name, time)));
     }
@@ -361,7 +381,7 @@ public final class LeadershipController {
         return context.nanos().getAsLong();
     }
 
-    /** Evaluates the rules, on their thread. */
+    /** Evaluates the rules and executes their decisions. Called on the rules thread. */
     public void evaluate(RecordSnapshot records, LeaseTiming timing) {
         leaderships.setTiming(timing);
         ClusterSnapshot snapshot =
@@ -375,7 +395,10 @@ public final class LeadershipController {
         afterDecisions.clear();
     }
 
-    /** A step that fails must not discard or delay those of other leaderships and jobs. */
+    /**
+     * Runs a step and reports its failure, so that a failing step does not discard or delay the steps of other
+     * leaderships and jobs.
+     */
     private void isolated(Runnable step) {
         threads.reportingFailures(Thread.currentThread().getName(), step).run();
     }
@@ -399,7 +422,8 @@ public final class LeadershipController {
                 part.lost(stop.token());
                 if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
-                    // Every server is a candidate for master, whether or not anything follows it.
+                    // Ignore an expired master lease if no work depends on it, because every server is a candidate for
+                    // master.
                     if (part.hasWork() || !stop.name().equals(LeadershipStatus.MASTER)) {
                         leaderships.expiredSince(stop.name()).ifPresent(nanos -> losses.expired(stop.name(), nanos));
                     }
@@ -414,12 +438,18 @@ public final class LeadershipController {
         }
     }
 
-    /** Closes the leaderships with a stop timeout, and waits for their tasks after the action, so that both take their time together. */
+    /**
+     * Closes the leaderships that have a stop timeout, runs the action, and then waits for their tasks. The tasks thus
+     * stop while the action is running, so the two waits overlap.
+     */
     public void finishAround(Runnable action) {
         finish(List.copyOf(awaited), action);
     }
 
-    /** Closes the leaderships that have a task, and waits for all tasks, even if their leadership was closed before. */
+    /**
+     * Closes the leaderships that have a task, and waits for all tasks, including the tasks of leaderships that were
+     * already closed.
+     */
     public void finishTasks(Duration stopTimeout) {
         finish(
                 Stream.concat(participations.values().stream(), runningTasks.values().stream())
@@ -441,7 +471,7 @@ public final class LeadershipController {
         }
     }
 
-    /** Stops all leader tasks. */
+    /** Closes all participations, which stops all leader tasks. */
     public void withdrawAll() {
         closed = List.copyOf(participations.values());
         closed.forEach(Participation::close);
@@ -457,7 +487,10 @@ public final class LeadershipController {
         closed.forEach(Participation::interruptListener);
     }
 
-    /** Returns the leaderships of a closing node whose tasks or listeners have not ended, except for one that has caused the shutdown. */
+    /**
+     * Returns the leaderships of a closing node whose tasks or listeners have not finished, except for a leadership
+     * whose task triggered the shutdown.
+     */
     public List<String> unfinished() {
         return Stream.concat(closed.stream(), awaited.stream())
                 .filter(part -> part.isStopping() && !part.isWaitingForShutdown())

@@ -6,10 +6,13 @@ import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
 
-/** The records of leaderships and candidates. */
+/** The record types of leaderships and their candidates. */
 final class LeadershipRecords {
 
-    /** The holder of a leadership, by its name. The record is bound to a lease whose number is the fencing token. */
+    /**
+     * The holder of each leadership, keyed by leadership name. The record is bound to a lease whose number is the
+     * fencing token.
+     */
     static final RecordType<LeaderRecord> HOLDERS = RecordType.in(
             KvState.LEADERSHIPS,
             (holder, fields) -> fields.put("node", holder.node())
@@ -32,7 +35,7 @@ final class LeadershipRecords {
                     fields.findText("end"),
                     fields.flag("stopOverdue", false)));
 
-    /** A candidate for a leadership, by {@link #candidate}. */
+    /** The candidate records, keyed by the name that {@link #candidate} returns. */
     static final RecordType<Candidate> CANDIDATES = RecordType.in(
             "candidate/",
             (candidate, fields) -> fields.put("node", candidate.node())
@@ -57,12 +60,12 @@ final class LeadershipRecords {
 
     private LeadershipRecords() {}
 
-    /** Returns the name of the record of a candidate. */
+    /** Returns the name of a node's candidate record for a leadership. */
     static String candidate(String leadership, NodeId node) {
         return leadership + "/" + node;
     }
 
-    /** Returns the leadership in the name of the record of a candidate. */
+    /** Extracts the leadership name from the name of a candidate record. */
     static String leadershipOf(String candidate) {
         int slash = candidate.indexOf('/');
         return slash < 0 ? candidate : candidate.substring(0, slash);

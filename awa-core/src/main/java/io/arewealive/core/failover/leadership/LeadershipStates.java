@@ -47,7 +47,10 @@ public final class LeadershipStates {
         leaderships = before.leaderships.with(changed, this::read);
     }
 
-    /** Returns the state of each leadership, by its name; the same object as before if none has changed. */
+    /**
+     * Returns the state of each leadership, keyed by name. Returns the same object as for the previous records if no
+     * leadership has changed.
+     */
     public SortedMap<String, LeadershipState> leaderships() {
         return leaderships;
     }
@@ -59,7 +62,7 @@ public final class LeadershipStates {
                 before -> new LeadershipStates(records, before.orElseGet(LeadershipStates::new)));
     }
 
-    /** Returns the input of the rules. */
+    /** Returns the snapshot that the leadership rules evaluate. */
     public static ClusterSnapshot snapshot(RecordSnapshot records, NodeSnapshot node) {
         ClusterStatus status = node.status();
         return new ClusterSnapshot(
@@ -106,7 +109,10 @@ public final class LeadershipStates {
         return new PreviousHolder(holder.node(), holder.name(), end, reason);
     }
 
-    /** Other nodes replace or delete the record of a holder only after its process has ended. */
+    /**
+     * Infers how a holder lost its leadership from the change that replaced or deleted its record. A change by another
+     * node means that the holder's process has exited, because nodes touch another holder's record only then.
+     */
     private static LeadershipEnd end(LeaderRecord holder, KvChange change) {
         if (change.value().isPresent()) {
             return LeadershipEnd.PROCESS_ENDED;

@@ -17,10 +17,10 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The status of leaderships according to the replicated records, also on nodes that do not participate.
+ * The status of leaderships according to the replicated records. It is also available on nodes that are not candidates.
  *
- * <p>Candidates are matched with the node table by id, and listed under their current names. The record of a deleted node is ignored, so that
- * another node of the same name is not taken for a candidate.
+ * <p>Candidates are matched with the node table by id, and listed under their current names. The record of a deleted
+ * node is ignored, so that another node with the same name is not mistaken for a candidate.
  */
 public final class LeadershipView {
 

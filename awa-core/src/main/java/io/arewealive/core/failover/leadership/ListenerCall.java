@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** A call of a listener of the application that is in progress on the thread that created this object. Not thread-safe. */
+/** A call to an application listener that is in progress on the thread that created this object. Not thread-safe. */
 final class ListenerCall {
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
@@ -18,7 +18,7 @@ final class ListenerCall {
         this.reportedNanos = nowNanos;
     }
 
-    /** Returns a description with the stack of the call, once for each interval that it has lasted. */
+    /** Returns an exception with the stack trace of the blocked call, at most once per {@link #REPORT_INTERVAL}. */
     Optional<TimeoutException> takeReport(long nowNanos) {
         if (nowNanos - reportedNanos < REPORT_INTERVAL.toNanos()) {
             return Optional.empty();
@@ -32,7 +32,7 @@ final class ListenerCall {
         return Optional.of(report);
     }
 
-    /** Spares a listener that closes the node itself. */
+    /** Interrupts the call, unless the listener itself is closing the node and so is the calling thread. */
     void interrupt() {
         if (!thread.equals(Thread.currentThread())) {
             thread.interrupt();

@@ -14,15 +14,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Deletes the candidate records of nodes that are not in the node table, because a crashed node cannot withdraw. Only the Raft leader does this. A
- * node that returns with its id writes its records again. Not thread-safe.
+ * Deletes the candidate records of nodes that are not in the node table, because a crashed node cannot withdraw its
+ * candidacies. Only the Raft leader does this. A node that returns with the same id writes its records again. Not
+ * thread-safe.
  */
 public final class ObsoleteCandidates {
 
-    /** Keeps a log entry small. */
+    /** The maximum number of deletions in one write, which keeps the log entry small. */
     static final int MAX_PER_WRITE = 500;
 
-    /** A search reads all candidates. Nothing waits for the deletion, because readers ignore these records. */
+    /**
+     * The minimum time between searches, each of which reads all candidates. The deletion is not urgent, because
+     * readers ignore obsolete records.
+     */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -51,7 +55,7 @@ public final class ObsoleteCandidates {
         if (nanos - dueNanos < 0 || !isResponsible()) {
             return;
         }
-        // The records are read first, so that the node table is not older than they are.
+        // Read the records first, so that the node table is at least as recent as the records.
         RecordSnapshot records = context.records().snapshot();
         List<KvWrite> deletions = deletions(records, context.snapshot().get().status());
         dueNanos = nanos + INTERVAL.toNanos();

@@ -22,8 +22,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The participation of this node in one election. Whether the node leads is determined by the clock alone. One thread at a time notifies the
- * listeners, and reports when all of them have handled a loss: only then is the lease released.
+ * This node's participation in the election for one leadership. Whether the node is the leader is determined by the
+ * clock alone: it leads until its confirmed tenure runs out.
+ *
+ * <p>One thread at a time notifies the listeners. After a loss, that thread reports when all listeners have handled the
+ * loss, and only then is the lease released.
  */
 public final class Participation implements Leadership {
 
@@ -37,14 +40,18 @@ public final class Participation implements Leadership {
     private final Set<LeadershipListener> expected = new HashSet<>();
     /** The listeners that were last told to start their work. */
     private final Set<StoppableListener> working = new HashSet<>();
-    /** The listeners that {@link #lost} has told to stop, until the notification thread reaches them. */
+    /**
+     * The listeners that {@link #lost} has already told to stop, and that the notification thread has not reached yet.
+     */
     private final Set<StoppableListener> stopping = new HashSet<>();
 
     private Optional<LeadershipOptions> options = Optional.empty();
     private boolean isNotifying;
     private Optional<ListenerCall> call = Optional.empty();
 
-    /** The context class loader of listeners and tasks: that of the thread that added the first one. */
+    /**
+     * The context class loader for listeners and tasks, taken from the thread that added the first listener or task.
+     */
     private @Nullable ClassLoader loader;
 
     private boolean hasWork;
@@ -108,13 +115,15 @@ public final class Participation implements Leadership {
         return true;
     }
 
-    /** Returns for how long this node is certain to lead. */
+    /** Returns how much longer this node is certain to be the leader. */
     Duration left() {
         LocalTenure now = held;
         return Duration.ofNanos(now.token() == 0 ? 0 : Math.max(0, now.untilNanos() - nanos.getAsLong()));
     }
 
-    /** Called by the controller: this node leads until the given time. */
+    /**
+     * Records that this node is the leader until the given time. Called by the controller after a claim or a renewal.
+     */
     void acquired(long token, long untilNanos, LeaderRecord now) {
         LocalTenure previous = held;
         held = new LocalTenure(token, untilNanos);
@@ -125,7 +134,7 @@ public final class Participation implements Leadership {
                 notifySoon();
                 notifyAll();
             } else if (nanos.getAsLong() - previous.untilNanos() >= 0) {
-                notifyAll(); // a caller may have begun to wait just before this late renewal
+                notifyAll(); // a caller may have started to wait just before this late renewal
             }
             call.filter(unused -> isWorkWaiting())
                     .flatMap(slow -> slow.takeReport(nanos.getAsLong()))
@@ -150,18 +159,21 @@ public final class Participation implements Leadership {
         return endingToken != 0;
     }
 
-    /** Returns the fencing token of a tenure whose tasks or listeners have been stopping for this long; otherwise 0. */
+    /**
+     * Returns the fencing token of the lost tenure if its tasks or listeners have been stopping for at least the given
+     * time; otherwise 0.
+     */
     long stoppingFor(Duration time) {
         long token = endingToken;
         return token != 0 && nanos.getAsLong() - lostNanos >= time.toNanos() ? token : 0;
     }
 
-    /** Interrupts a listener of the application for which a closing node can wait no longer. */
+    /** Interrupts the application listener that is being called, when a closing node cannot wait for it any longer. */
     synchronized void interruptListener() {
         call.ifPresent(ListenerCall::interrupt);
     }
 
-    /** Called by the controller: this node no longer leads. */
+    /** Records that this node has lost the leadership, and tells the listeners to stop. Called by the controller. */
     void lost(long token) {
         held = new LocalTenure(0, 0);
         synchronized (this) {
@@ -169,7 +181,8 @@ public final class Participation implements Leadership {
             holder = Optional.empty();
             lostNanos = nanos.getAsLong();
             endingToken = token;
-            // The notification thread may be blocked by another listener.
+            // Tell the working listeners from this thread, because another listener may be blocking the notification
+            // thread.
             working.forEach(listener -> announce(listener, 0));
             stopping.addAll(working);
             working.clear();
@@ -183,12 +196,16 @@ public final class Participation implements Leadership {
         controller.stopped(name, token);
     }
 
-    /** Announces a listener that {@link #admit} adds later, unless it is removed before. */
+    /**
+     * Marks a listener as expected. {@link #admit} adds the listener later, unless it has been removed in the meantime.
+     */
     synchronized void expect(LeadershipListener listener) {
         expected.add(listener);
     }
 
-    /** Adds an announced listener. */
+    /**
+     * Adds a listener that was passed to {@link #expect}, unless it has been removed or this participation is closed.
+     */
     synchronized void admit(LeadershipListener listener) {
         if (expected.remove(listener) && !closed) {
             addListener(listener);
@@ -232,7 +249,8 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Reports whether a task or a driver needs the leadership. Nodes with one are preferred to nodes where a program only listens or polls.
+     * Tells the controller whether a task or a driver needs the leadership, and which hooks follow it. Elections prefer
+     * nodes with such work to nodes where a program only listens or polls.
      */
     private void notifyWork() {
         boolean now = listeners.keySet().stream().anyMatch(Participation::isWork);
@@ -265,23 +283,28 @@ public final class Participation implements Leadership {
         return closed;
     }
 
-    /** Returns whether a caller has seen this tenure as over, although a late renewal may have continued it. */
+    /**
+     * Returns true if a caller has seen the tenure with this token as expired, even if a late renewal has extended the
+     * tenure since.
+     */
     boolean hasLapsed(long token) {
         return lapsedToken == token;
     }
 
-    /** Releases the leadership, and does not claim it again for this time. */
+    /**
+     * Reports a failed task. This node releases the leadership, and does not claim it again until the pause is over.
+     */
     void taskFailed(String failure, Duration ranFor, Duration pause) {
         controller.taskFailed(name, failure, ranFor, pause);
     }
 
     private void notifyListeners() {
         while (notifyOnce()) {
-            // The state may have changed meanwhile.
+            // Repeat, because the state may have changed while the listeners were being called.
         }
     }
 
-    /** Returns false when all listeners know the current state. */
+    /** Notifies the listeners that have not seen the current state. Returns false if there were none. */
     private boolean notifyOnce() {
         long token;
         List<LeadershipListener> behind = new ArrayList<>();
@@ -353,7 +376,10 @@ public final class Participation implements Leadership {
         }
     }
 
-    /** Gives a leadership with a task this stop timeout, unless it has one. Returns whether it has a task that can end before the shutdown. */
+    /**
+     * Sets the given stop timeout if this leadership has a task and no stop timeout yet. Returns true if it has a task
+     * that the shutdown can wait for.
+     */
     synchronized boolean prepareEndOfTasks(Duration time) {
         boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();
         if (hasTask && stopTimeout.isEmpty()) {
@@ -376,12 +402,15 @@ public final class Participation implements Leadership {
                 .map(LeaderTaskRun.class::cast);
     }
 
-    /** Returns whether this is closed, and its tasks and listeners have ended. */
+    /** Returns true if this participation is closed, and its tasks and listeners have finished. */
     synchronized boolean hasEnded() {
         return closed && currentToken == 0 && endingToken == 0;
     }
 
-    /** Waits until that is so, up to the stop timeout from when this was closed. */
+    /**
+     * Waits until {@link #hasEnded} is true, but no longer than the stop timeout, counted from when this participation
+     * was closed.
+     */
     synchronized void awaitEnd() throws InterruptedException {
         long untilNanos = closedNanos + stopTimeout.orElse(Duration.ZERO).toNanos();
         while (!hasEnded() && !isWaitingForShutdown() && untilNanos - nanos.getAsLong() > 0) {

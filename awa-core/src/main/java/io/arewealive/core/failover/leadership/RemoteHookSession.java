@@ -13,11 +13,14 @@ import java.util.function.Supplier;
 /** The state of a driver in another process, which polls this node and reports its status. Thread-safe. */
 final class RemoteHookSession implements StoppableListener {
 
-    /** The problem of a driver that has stopped polling. The leadership is not released, because its work may still be running. */
+    /**
+     * The problem text for a driver that has stopped polling. The leadership is not released, because the driver's work
+     * may still be running.
+     */
     static final String NOT_POLLING =
             "its process has exited or hangs, and the work that it started may still be running, so no other node takes over; start the driver there again";
 
-    /** A driver that has not polled for longer has ended or hangs. */
+    /** A driver that has not polled for longer than this is assumed to have exited or to be hanging. */
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
 
     private static final long POLL_MILLIS = 100;
@@ -39,7 +42,8 @@ final class RemoteHookSession implements StoppableListener {
      *
      * @param node the name of the node that the driver polls
      * @param stop how long the driver may take to stop
-     * @param seal the digest in leases that allow for that time. The driver does not start with any other lease
+     * @param seal the exit proof digest that identifies leases that include the stop time. The driver is not started
+     *     under any other lease
      */
     RemoteHookSession(DriverStatus how, String node, Duration stop, String seal, LongSupplier nanos) {
         this.name = how.name();
@@ -74,7 +78,8 @@ final class RemoteHookSession implements StoppableListener {
     }
 
     /**
-     * After a loss, returns when the driver has stopped, or must have stopped because it no longer polls and its last granted time is over.
+     * Waits after a loss until the driver has stopped. A driver that has stopped polling is assumed to have stopped
+     * once its last granted time has elapsed.
      */
     @Override
     public synchronized void changed(boolean leads, long token) {
@@ -97,9 +102,9 @@ final class RemoteHookSession implements StoppableListener {
     }
 
     /**
-     * Waits for a change that the driver does not know yet, and responds.
+     * Waits for a change that the driver has not seen yet, and returns the response to its poll.
      *
-     * @param left returns for how long this node is certain to lead
+     * @param left returns how much longer this node is certain to be the leader
      */
     synchronized Attendance respond(DriverStatus said, Duration wait, Supplier<Duration> left)
             throws InterruptedException {
@@ -127,7 +132,7 @@ final class RemoteHookSession implements StoppableListener {
         return takeover.map(Takeover::token).orElse(0L);
     }
 
-    /** Returns the last reported status, with a problem if the driver no longer polls. */
+    /** Returns the last reported status, with a problem if the driver has stopped polling. */
     synchronized DriverStatus status() {
         return hasStoppedPolling()
                 ? new DriverStatus(

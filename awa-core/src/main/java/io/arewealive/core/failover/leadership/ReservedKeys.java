@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The keys whose records decide which node runs exclusive work. A value that a program writes there by mistake would stop that work, so only
- * AWA itself and operators write them.
+ * The keys of the records that decide which node runs exclusive work. Only AWA itself and operators may write these
+ * keys, because an accidental write by a program would stop that work.
  */
 public final class ReservedKeys {
 

@@ -4,15 +4,19 @@ import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.LeadershipListener;
 import java.util.Optional;
 
-/** A listener that needs time to stop. All of them are notified by {@link #leadershipChanging} before {@link #changed} waits for any. */
+/**
+ * A listener that needs time to stop. All such listeners receive {@link #leadershipChanging} before {@link #changed}
+ * waits for any of them.
+ */
 public interface StoppableListener extends LeadershipListener {
 
     /**
-     * Called when this node gains or loses the leadership; returns immediately. {@link #changed} follows, and after a loss returns only
-     * when all work is stopped that must not run on two nodes.
+     * Called when this node gains or loses the leadership; must return immediately. {@link #changed} is called
+     * afterwards. After a loss, {@code changed} must return only when all work that must not run on two nodes has
+     * stopped.
      *
      * @param token the fencing token; 0 after a loss
-     * @param holder the record of the leadership; empty after a loss
+     * @param holder the holder record of the leadership; empty after a loss
      */
     void leadershipChanging(long token, Optional<LeaderRecord> holder);
 

@@ -15,12 +15,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The nodes that can take over from this one, and therefore must be notified of its end. */
+/** Selects the nodes that can take over from this node, and therefore must be notified when its process exits. */
 public final class Successors {
 
     private Successors() {}
 
-    /** Returns their addresses. The leader of the log comes first, because its writes need no extra network hop. */
+    /**
+     * Returns the addresses of the other nodes that are candidates for any leadership. The Raft leader comes first,
+     * because its writes need no extra network hop.
+     */
     public static List<GuardEndpoint> of(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
         Set<NodeId> others =
                 snapshot.status().nodes().stream().map(NodeStatus::id).collect(Collectors.toCollection(HashSet::new));
@@ -36,7 +39,10 @@ public final class Successors {
                 .toList();
     }
 
-    /** Returns the same, followed by all other nodes that are online: each of them can record the loss of a run. */
+    /**
+     * Returns the addresses from {@link #of}, followed by the addresses of all other online nodes, because any node can
+     * record the loss of a job run.
+     */
     public static List<GuardEndpoint> withJobs(NodeSnapshot snapshot, Map<String, LeadershipState> leaderships) {
         Stream<GuardEndpoint> others = snapshot.status().nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE

@@ -17,7 +17,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Turns failed leader tasks into one problem for each leadership or balancing group, however many nodes they have failed on. */
+/**
+ * Turns failed leader tasks into one problem for each leadership or balancing group, regardless of how many nodes the
+ * tasks failed on.
+ */
 final class TaskFailureProblems {
 
     private static final int MAX_PROBLEMS = 20;
@@ -30,7 +33,7 @@ final class TaskFailureProblems {
     /**
      * A failure of a task on one node.
      *
-     * @param persists whether the task has not worked again since
+     * @param persists whether the task has not run successfully since the failure
      * @param isMuted whether the node is in maintenance
      */
     private record Failure(String leadership, String node, Candidate candidate, boolean persists, boolean isMuted) {
@@ -47,14 +50,15 @@ final class TaskFailureProblems {
                 .collect(Collectors.toMap(NodeStatus::id, node -> node));
     }
 
-    /** Adds the failures of a leadership's candidates that are online. */
+    /** Adds the task failures of a leadership's online candidates. */
     void add(String leadership, List<Candidate> candidates) {
         boolean worksElsewhere = candidates.stream()
                 .anyMatch(each -> each.hasWork() && each.shownFailure().isEmpty() && online.containsKey(each.node()));
         for (Candidate each : candidates) {
             NodeStatus node = online.get(each.node());
             if (node != null && !each.shownFailure().isEmpty()) {
-                // A node that is passed over because the task fails only there cannot show that it has been repaired.
+                // If the task fails only on this node, elections pass the node over, so it cannot show that it has been
+                // repaired. Its failure then persists.
                 boolean persists = !each.isFailureSettled() || (each.hasFailed() && worksElsewhere);
                 boolean isMuted = mutes.nodes().contains(node.name());
                 String subject = each.group().isEmpty() ? "leadership " + leadership : "group " + each.group();
@@ -65,7 +69,10 @@ final class TaskFailureProblems {
         }
     }
 
-    /** Returns the problems. Subjects beyond the limit share one problem. */
+    /**
+     * Returns one problem for each leadership or group. Subjects beyond {@link #MAX_PROBLEMS} share one additional
+     * problem.
+     */
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         List<Failure> rest = new ArrayList<>();

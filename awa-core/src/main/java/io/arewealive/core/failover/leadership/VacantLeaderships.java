@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** Reports leaderships that have candidates but no leader, or whose leader cannot be determined. Thread-safe. */
 public final class VacantLeaderships {
 
-    /** An election that takes this long is stuck. */
+    /** An election that takes this long is considered stuck. */
     private static final Duration MAX_VACANCY = Duration.ofSeconds(30);
 
     private final LongSupplier nanos;
@@ -30,7 +30,12 @@ public final class VacantLeaderships {
     /** When a status first showed each current vacancy. */
     private final Map<Vacancy, Long> sinceNanos = new HashMap<>();
 
-    /** @param previousToken tells two vacancies apart if no status was read between them */
+    /**
+     * Identifies one vacancy of a leadership.
+     *
+     * @param previousToken the previous holder's token, which distinguishes two vacancies even if no status was read
+     *     between them
+     */
     private record Vacancy(String name, long previousToken) {
         static Vacancy of(String name, RecordSnapshot records) {
             var previous = records.previousHolders().get(LeadershipRecords.HOLDERS.key(name));

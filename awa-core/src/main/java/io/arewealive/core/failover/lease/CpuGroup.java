@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The control group of Linux, of version 1 or 2, that limits the CPU time of this process.
+ * The Linux control group (cgroup v1 or v2) that limits the CPU time of this process.
  *
  * @param root the root of the file system
  */
 public record CpuGroup(Path root) {
 
-    /** Returns the lowest quota of this group and those that contain it, in cores; empty if there is none, or it cannot be read. */
+    /**
+     * Returns the lowest CPU quota of this group and its ancestors, in cores; empty if there is no quota, or it cannot
+     * be read.
+     */
     public OptionalDouble limit() {
         return directories().stream()
                 .flatMapToDouble(directory -> limitIn(directory).stream())
@@ -39,8 +42,8 @@ public record CpuGroup(Path root) {
     }
 
     /**
-     * Returns where this group and those that contain it may be, the innermost first. A container may have its own at the root of the mount,
-     * whatever its name is.
+     * Returns the possible directories of this group and its ancestors, innermost first. In a container, the group may
+     * be at the root of the mount, regardless of its name.
      */
     List<Path> directories() {
         List<Path> groups = new ArrayList<>();

@@ -7,27 +7,37 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out whether Linux holds this process back because its control group has reached its CPU limit. Not thread-safe. */
+/**
+ * Detects whether Linux is throttling this process because its control group has reached its CPU limit. Not
+ * thread-safe.
+ */
 public final class CpuThrottling {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long UNLIMITED_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** Half a second with the usual period. Even a process that is mostly idle reaches a low limit now and then. */
+    /**
+     * The minimum number of throttled periods to report, which is half a second with the usual period of 100 ms. Even a
+     * mostly idle process reaches a low limit occasionally.
+     */
     private static final int MIN_THROTTLED_PERIODS = 5;
 
     private final CpuGroup cpuGroup;
     private Optional<Sample> older = Optional.empty();
     private Optional<Sample> newer = Optional.empty();
 
-    /** The counters of the scheduler. Both are 0 without a limit, or if they cannot be read. */
+    /** A reading of the scheduler's counters. Both counters are 0 if there is no limit, or if they cannot be read. */
     private record Sample(long nanos, long periods, long throttled) {}
 
-    /** @param root the root of the file system */
+    /**
+     * Creates an instance without samples.
+     *
+     * @param root the root of the file system
+     */
     public CpuThrottling(Path root) {
         this.cpuGroup = new CpuGroup(root);
     }
 
-    /** Reads the counters if that is due. */
+    /** Reads the counters if the next sample is due. */
     void sample(long nowNanos) {
         if (newer.filter(last ->
                         nowNanos - last.nanos() < (last.periods() == 0 ? UNLIMITED_INTERVAL_NANOS : INTERVAL_NANOS))
@@ -37,7 +47,10 @@ public final class CpuThrottling {
         }
     }
 
-    /** Returns the percentage of the recent periods in which the limit was reached; empty if that happened rarely, or is unknown. */
+    /**
+     * Returns the percentage of recent periods in which the process was throttled; empty if throttling was rare or is
+     * unknown.
+     */
     Optional<Long> percent(long nowNanos) {
         Sample now = read(nowNanos);
         return older.or(() -> newer)
@@ -56,7 +69,7 @@ public final class CpuThrottling {
                 }
             }
         } catch (IOException | IllegalArgumentException | SecurityException e) {
-            // Not Linux, or not permitted: a loss is then reported with another cause.
+            // Not Linux, or not permitted: a lost lease is then reported with another cause.
         }
         return new Sample(nowNanos, 0, 0);
     }

@@ -13,8 +13,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reports leases that have expired although their node was running: in the log, as a problem, and as a count. The losses until the cluster answers
- * again form one incident, whose length tells which lease would have sufficed. Thread-safe.
+ * Reports leases that expired although their node was running: in the log, as a problem, and as a count. All losses
+ * until the cluster answers again form one incident, and the length of the incident shows which lease duration would
+ * have been enough. Thread-safe.
  */
 public final class LeaseLosses {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -22,13 +23,13 @@ public final class LeaseLosses {
     private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The maximum of {@code awa.lease}. */
+    /** The longest lease to recommend, which is the maximum of {@code awa.lease}. */
     private static final long MAX_ADVISED_SECONDS = 600;
 
-    /** An incident that lasts longer is logged before its length is known. */
+    /** An incident that is still open after this time is logged before its length is known. */
     private static final long LOG_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
 
-    /** What a lease protects, and how an application chooses its length. */
+    /** The kind of work that a lease protects, with the setting that determines the lease duration. */
     public enum Work {
         LEADERSHIP("the leadership ", "awa.lease"),
         RUN("a run of ", "the job lease"),
@@ -51,6 +52,8 @@ public final class LeaseLosses {
     }
 
     /**
+     * The probable cause of an incident.
+     *
      * @param isLocal whether this process was too slow, which no other problem reports
      * @param mayNeedLongerLease whether a longer lease could have prevented the loss
      */
@@ -79,7 +82,10 @@ public final class LeaseLosses {
         return (name, confirmedNanos) -> expired(work, name, confirmedNanos);
     }
 
-    /** Notes how late the thread that renews the leases has woken up. A pause is remembered for twice its length. */
+    /**
+     * Records how late the thread that renews the leases woke up. A pause is remembered for twice its length, unless a
+     * longer pause replaces it.
+     */
     public synchronized void wokeUp(long lateNanos) {
         if (lateNanos > pauseNanos || now() - pauseEndNanos > 2 * pauseNanos) {
             pauseNanos = Math.max(0, lateNanos);
@@ -123,16 +129,23 @@ public final class LeaseLosses {
                         false);
     }
 
-    /** Returns when to call this again. */
+    /**
+     * Submits an empty write, when one is due, to test whether the open incident is over. Returns when to call this
+     * again.
+     */
     public long tick() {
-        // The outcome arrives on the node's loop, which must not wait for this thread while it submits.
+        // Submit without holding this object's monitor. The outcome arrives on the node's loop, which must not wait for
+        // this thread.
         takeAttempt()
                 .ifPresent(incident -> context.store()
                         .submit(new Command.Noop(), WRITE_TIMEOUT, outcome -> answered(incident, outcome)));
         return deadlineNanos();
     }
 
-    /** Returns the incident if it is time to find out whether it is over. */
+    /**
+     * Returns the open incident if the next test write is due. Also samples the CPU throttling, and logs an incident
+     * that has been open for long.
+     */
     private synchronized Optional<Incident> takeAttempt() {
         throttling.sample(now());
         Optional<Incident> open = latest.filter(Incident::isOpen);
@@ -159,7 +172,10 @@ public final class LeaseLosses {
         return count;
     }
 
-    /** Returns the latest incident while it is recent. A single one without a quorum is no warning, or each outage would raise a second alarm. */
+    /**
+     * Returns the latest incident as a problem while it is recent. A single incident that the lack of a quorum caused
+     * is only informational, because every outage would otherwise raise a second alert.
+     */
     public synchronized Optional<Problem> problem() {
         return latest.filter(Incident::isShown).map(Incident::problem);
     }
@@ -216,7 +232,10 @@ public final class LeaseLosses {
                                     : ""));
         }
 
-        /** A gap may begin just before a renewal, when the holder can rely on only two thirds of its lease. */
+        /**
+         * Returns the advice on a lease that would have survived the gap. The lease is 1.5 times the gap, because a gap
+         * may begin just before a renewal, when the holder can rely on only two thirds of its lease.
+         */
         private static String sufficientLease(long gapNanos) {
             long lease = (long) Math.ceil(gapNanos * 1.5e-9);
             return "; the gap was " + seconds(gapNanos)

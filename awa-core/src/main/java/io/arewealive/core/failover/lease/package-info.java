@@ -1,4 +1,4 @@
-/** What leaderships, jobs and locks share: the causes of lost leases. The timing of leases is in {@code rules}. */
+/** Diagnoses and reports lost leases for leaderships, jobs and locks. The timing of leases is in {@code rules}. */
 @NullMarked
 package io.arewealive.core.failover.lease;
 

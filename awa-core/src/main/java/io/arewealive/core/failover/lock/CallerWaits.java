@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Every way in which the caller of a lock waits. Simulations replace them to wait in virtual time. */
+/** The blocking operations of a thread that uses a lock. Simulations override them to wait in virtual time. */
 public class CallerWaits {
     /** Starts a write, and waits for its outcome, which arrives within its timeout. */
     Outcome outcomeOf(Consumer<Consumer<Outcome>> write) {
@@ -16,7 +16,7 @@ public class CallerWaits {
         return reply.join();
     }
 
-    /** Returns whether the future has completed in time. */
+    /** Waits for a future, and returns true if it completed normally within the given time. */
     boolean completes(CompletableFuture<?> future, long nanos) {
         try {
             future.get(nanos, TimeUnit.NANOSECONDS);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** A lock as its holder sees it: until when it counts as held. Thread-safe. */
+/** The holder's view of a lock, which tracks until when the lock counts as held. Thread-safe. */
 final class HeldLock implements ClusterLock {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -24,13 +24,16 @@ final class HeldLock implements ClusterLock {
     private final LockReleases releases;
     private final long requestedNanos;
 
-    /** Held during an extension, for which a close does not wait. */
+    /** Serializes extensions. It is a separate monitor, so that closing the lock does not wait for an extension. */
     private final Object extension = new Object();
 
-    /** Replaced after each confirmed request, and not changed once other threads can see it. */
+    /**
+     * The current tenure. It is replaced after each confirmed request, and never modified once other threads can see
+     * it.
+     */
     private volatile RenewedLease term;
 
-    /** Present once the lock is closed. */
+    /** When the lock is to be released; present once the lock is closed. */
     private volatile OptionalLong endNanos = OptionalLong.empty();
 
     private boolean isExtending;
@@ -44,7 +47,7 @@ final class HeldLock implements ClusterLock {
         this.term = new RenewedLease(requestedNanos, RenewedLease.Margins.ofLock(atMost));
     }
 
-    /** Requests the lock. It may be used only after this has succeeded; otherwise it is closed. */
+    /** Requests the lock. This object may be used only after the request has succeeded; otherwise it is closed. */
     void acquire(Duration atMost, List<KvWrite> others, Duration timeout, Consumer<Outcome> then) {
         lease.grant(atMost, others, timeout, outcome -> {
             if (!answered(requestedNanos, atMost, outcome)) {
@@ -54,7 +57,10 @@ final class HeldLock implements ClusterLock {
         });
     }
 
-    /** Renews a lock whose grant has taken a fifth of its time or more, as during an election. Returns whether the caller can use it. */
+    /**
+     * Renews the lock if its grant took a fifth of the lock duration or more, as during a Raft election. Returns true
+     * if the caller can use the lock.
+     */
     boolean renewIfLate(Duration atMost, Duration timeout) {
         long sentNanos = nowNanos();
         if (term.isRenewalDue(sentNanos)) {
@@ -88,7 +94,8 @@ final class HeldLock implements ClusterLock {
         requireTime(atMost);
         synchronized (extension) {
             long sentNanos = nowNanos();
-            // A shorter lease with an unknown outcome could end while this node relies on the previous one.
+            // Never shorten the lease: if that write had an unknown outcome, the shorter lease could expire while this
+            // node relies on the previous lease.
             if (term.covers(sentNanos, RenewedLease.Margins.ofLock(atMost)) || !beginExtension()) {
                 return isHeld();
             }
@@ -164,12 +171,19 @@ final class HeldLock implements ClusterLock {
         closeAfter(Duration.ZERO);
     }
 
-    /** Throws {@link IllegalArgumentException} if no lock can last this long. */
+    /**
+     * Returns the given time if it is a valid lock duration.
+     *
+     * @throws IllegalArgumentException if no lock can have this duration
+     */
     static Duration requireTime(Duration time) {
         return new KvWrite.Grant(time).timeToLive();
     }
 
-    /** Returns whether a request for this time is confirmed. The former term applies otherwise. */
+    /**
+     * Starts a new tenure and returns true if the outcome confirms the request. Otherwise the previous tenure still
+     * applies.
+     */
     private boolean answered(long sentNanos, Duration atMost, Outcome outcome) {
         var next = new RenewedLease(sentNanos, RenewedLease.Margins.ofLock(atMost));
         next.answered(next.requestSent(sentNanos), outcome);

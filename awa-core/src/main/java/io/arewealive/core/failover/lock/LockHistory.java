@@ -13,13 +13,19 @@ import java.util.List;
  */
 record LockHistory(String name, List<KvChange> changes) {
 
-    /** Returns whether the lock was held at or after this time, if each holder keeps it for {@code atLeast}. */
+    /**
+     * Returns true if the lock was held at or after the given time, assuming that each holder keeps the lock for
+     * {@code atLeast}.
+     */
     boolean wasHeldSince(Instant start, Duration atLeast) {
         Instant earliestGrant = start.minus(atLeast);
         return changes.stream().anyMatch(change -> isUsedSince(change, start) || isGrantedSince(change, earliestGrant));
     }
 
-    /** An expiry proves nothing: after an outage of all nodes, it is recorded long after the lock was due to expire. */
+    /**
+     * Returns true if a change shows that the lock was in use at or after the given time. An expiration does not count,
+     * because after an outage of all nodes it is recorded long after the lock was due to expire.
+     */
     private static boolean isUsedSince(KvChange change, Instant start) {
         return change.cause() != KvChange.Cause.LEASE_EXPIRED && !change.time().isBefore(start);
     }

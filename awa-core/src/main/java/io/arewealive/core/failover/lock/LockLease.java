@@ -17,14 +17,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The lease to which the key of one lock is bound, as far as this node knows, and the writes that change it. An extension binds the key to a new
- * lease; the fencing token remains the number of the first one.
+ * This node's knowledge of the lease to which a lock's key is bound, and the writes that change the lease. An extension
+ * binds the key to a new lease, but the fencing token remains the number of the first lease.
  *
- * <p>A write with an unknown outcome may be applied much later: a grant is in the log, the database is down, and its caller gives up. To
- * {@linkplain #resolve resolve} it, an empty command follows with the same id. Either that returns the outcome of the write, or it uses the id up, so
- * that the write is never applied.
+ * <p>A write with an unknown outcome is <i>in doubt</i>, and may still be applied much later. For example, a grant is
+ * in the log, the database is down, and the caller gives up. To {@linkplain #resolve resolve} the write, this class
+ * sends an empty command with the same command id. That command either returns the outcome of the write, or consumes
+ * the id so that the write is never applied.
  *
- * <p>Thread-safe, if callers begin a write only while none is pending and none is in doubt.
+ * <p>Thread-safe, provided that callers start a write only while no write is pending or in doubt.
  */
 final class LockLease {
 
@@ -61,7 +62,10 @@ final class LockLease {
         return !isInDoubt() && number == 0;
     }
 
-    /** Creates the key if it does not exist, after other writes of the same transaction. */
+    /**
+     * Grants a lease and creates the lock's key if it does not exist. The writes in {@code others} come first in the
+     * same transaction.
+     */
     void grant(Duration time, List<KvWrite> others, Duration timeout, Consumer<Outcome> then) {
         List<KvWrite> writes = new ArrayList<>(others);
         writes.addAll(List.of(new KvWrite.Grant(time), set(holder)));
@@ -73,14 +77,17 @@ final class LockLease {
         replace(holder, time, timeout, then);
     }
 
-    /** Binds the key to its last lease, which is meant to outlast the holder. */
+    /**
+     * Binds the key to a final lease and marks the record as closed, so that the lock stays locked for the given time
+     * after its holder has closed it.
+     */
     void keepFor(Duration time, Consumer<Outcome> then) {
         replace(holder.closed(), time, WRITE_TIMEOUT, then);
     }
 
     private void replace(LockHolder content, Duration time, Duration timeout, Consumer<Outcome> then) {
-        // The outcome has the revision of the last change, which must be that of the lock: the revocation must delete
-        // no key.
+        // Move the expiry key to the new lease too, so that revoking the old lease deletes no key. The outcome carries
+        // the revision of the last change, which must be the change of the lock's key.
         var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
         write(
                 List.of(new KvWrite.Grant(time), unknownEnd, set(content.withToken(token)), new KvWrite.Revoke(number)),
@@ -88,7 +95,7 @@ final class LockLease {
                 then);
     }
 
-    /** Ends the lease. A repetition does no harm, because no other holder gets its number. */
+    /** Revokes the lease. Retrying is harmless, because no other holder ever gets the same lease number. */
     void revoke(Consumer<Outcome> then) {
         context.write(new KvWrite.Revoke(number), WRITE_TIMEOUT, outcome -> {
             if (outcome.isDone() || outcome.isRefused(Refusal.LEASE_GONE)) {
@@ -112,7 +119,10 @@ final class LockLease {
         });
     }
 
-    /** A write whose id the cluster has forgotten is no longer applied, so the record is final. */
+    /**
+     * Reads the result of the write in doubt from the lock record. The record is final, because a write whose id the
+     * cluster has forgotten is never applied afterwards.
+     */
     private void readBack() {
         context.snapshot()
                 .get()

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The place of one caller among those that wait for a lock: a record with a lease, in the order of revisions. It only provides fairness; the
- * key of the lock provides the exclusion. Used by the waiting thread.
+ * One caller's place in the queue for a lock. A place is a record with a lease, and places are ordered by revision. The
+ * queue only provides fairness; the lock's key provides mutual exclusion. Used by the waiting thread.
  */
 final class LockQueue implements AutoCloseable {
-    /** The node of a waiting caller, by {@code LOCK/TICKET}. */
+    /** The node of each waiting caller, keyed by {@code LOCK/TICKET}. */
     static final RecordType<NodeId> WAITERS = RecordType.in(
             KvState.LOCK_WAITERS, (node, fields) -> fields.put("node", node), fields -> fields.node("node"));
 
@@ -37,7 +37,11 @@ final class LockQueue implements AutoCloseable {
     private Optional<Outcome.Done> place = Optional.empty();
     private RenewedLease lease;
 
-    /** @param request distinguishes the callers on this node */
+    /**
+     * Creates an instance that has no place in the queue yet.
+     *
+     * @param request distinguishes the callers on this node
+     */
     LockQueue(ControllerContext context, CallerWaits waits, String lock, String request) {
         this.waits = waits;
         this.context = context;
@@ -46,17 +50,17 @@ final class LockQueue implements AutoCloseable {
         this.lease = new RenewedLease(context.nanos().getAsLong(), MARGINS);
     }
 
-    /** Returns the lock for which the caller with this key waits. */
+    /** Returns the name of the lock that a waiter's key refers to; empty for other keys. */
     static Optional<String> lockOf(String key) {
         return WAITERS.nameIn(key).map(ticket -> ticket.substring(0, Math.max(0, ticket.lastIndexOf('/'))));
     }
 
-    /** Returns a number that is lower for an earlier place. */
+    /** Returns this caller's position as a sort key, which is lower for an earlier place. */
     long place() {
         return place.map(Outcome.Done::number).orElse(Long.MAX_VALUE);
     }
 
-    /** Acquires the lock with a write that also gives this place up. */
+    /** Acquires the lock, and gives up this place in the same write. */
     Outcome leaveWith(Function<List<KvWrite>, Outcome> acquire) {
         Outcome outcome = acquire.apply(place.stream()
                 .<KvWrite>map(taken -> new KvWrite.Revoke(taken.lease()))
@@ -68,7 +72,10 @@ final class LockQueue implements AutoCloseable {
         return outcome;
     }
 
-    /** Takes a place, or renews it when that is due. A caller whose place has expired goes to the end. */
+    /**
+     * Takes a place in the queue, or renews the place when that is due. A caller whose place has expired goes to the
+     * end of the queue.
+     */
     void keepPlace() {
         ClusterStatus status = context.snapshot().get().status();
         if (!lease.isRenewalDue(context.nanos().getAsLong()) || !status.quorum()) {
@@ -83,7 +90,10 @@ final class LockQueue implements AutoCloseable {
         }
     }
 
-    /** Without a quorum, a renewal stays overdue. */
+    /**
+     * Returns how long to wait before calling {@link #keepPlace} again. An overdue renewal yields a short delay instead
+     * of zero, because it stays overdue while there is no quorum.
+     */
     long nanosUntilRenewal() {
         long now = context.nanos().getAsLong();
         return lease.isRenewalDue(now)
@@ -115,7 +125,7 @@ final class LockQueue implements AutoCloseable {
 
     @Override
     public void close() {
-        // A write with an unknown outcome may have taken a place, too.
+        // Fall back to the record, because a write with an unknown outcome may also have taken a place.
         long number = place.map(Outcome.Done::lease)
                 .orElseGet(() -> context.records().snapshot().lease(WAITERS, ticket));
         if (number != 0) {

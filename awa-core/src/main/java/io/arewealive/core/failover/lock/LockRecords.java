@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The records of locks. */
+/** The record types of locks. */
 public final class LockRecords {
-    /** The holder of a lock, by its name. */
+    /** The holder of each lock, keyed by lock name. */
     public static final RecordType<LockHolder> LOCKS = RecordType.in(
             KvState.LOCKS,
             (holder, fields) -> fields.put("node", holder.node())
@@ -28,11 +28,12 @@ public final class LockRecords {
                     fields.flag("open", false)));
 
     /**
-     * The holder of a lock, and since when it holds it.
+     * The holder of a lock, and when it acquired the lock.
      *
      * @param request distinguishes the attempts of one node
-     * @param token the fencing token, if that is no longer the number of the lease
-     * @param isOpen whether the holder has yet to close the lock. It is false for one that is kept on purpose, and in records of earlier versions
+     * @param token the fencing token, if it differs from the number of the current lease
+     * @param isOpen whether the holder has yet to close the lock. False for a lock that is deliberately kept after
+     *     closing, and in records of older AWA versions
      */
     record LockHolder(NodeId node, String name, Instant since, String request, OptionalLong token, boolean isOpen) {
 

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Releases the locks that no caller on this node holds any longer, and repeats that until the cluster has confirmed it. Thread-safe. */
+/**
+ * Releases the locks that callers on this node have closed, and retries each release until the cluster has confirmed
+ * it. Thread-safe.
+ */
 final class LockReleases {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -28,16 +31,23 @@ final class LockReleases {
     /** The open releases without a pending write. They are retried in order, so that a simulation can be replayed from its seed. */
     private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    /** When to close the locks that are kept for less than the shortest lease. */
+    /** When to close each lock that is kept for less than the minimum lease duration. */
     private final Map<HeldLock, Long> delayed = new ConcurrentHashMap<>();
 
-    /** @param wake requests a call of {@link #tick} */
+    /**
+     * Creates an instance without open releases.
+     *
+     * @param wake requests a call of {@link #tick}
+     */
     LockReleases(ControllerContext context, Runnable wake) {
         this.context = context;
         this.wake = wake;
     }
 
-    /** Lets a lease end at this time, and returns immediately. The caller no longer writes to it. */
+    /**
+     * Arranges for a lease to be released at the given time, and returns immediately. The caller must not write to the
+     * lease afterwards.
+     */
     void add(LockLease lease, long endNanos) {
         if (!lease.isGone()) {
             var release = new Release(lease, endNanos);
@@ -51,7 +61,7 @@ final class LockReleases {
         wake.run();
     }
 
-    /** Returns what completes when the open releases of a lock are confirmed. */
+    /** Returns a future that completes when the open releases of a lock have been confirmed. */
     CompletableFuture<?> of(String name) {
         return CompletableFuture.allOf(open.stream()
                 .filter(release -> release.lease.name().equals(name))
@@ -81,7 +91,7 @@ final class LockReleases {
         return delayed.values().stream().reduce(waiting.isEmpty() ? Long.MAX_VALUE : nowNanos + RETRY_NANOS, Math::min);
     }
 
-    /** Reports the locks that a closing node leaves behind. */
+    /** Logs a warning for each lock whose release is still unconfirmed when the node closes. */
     void abandonAll() {
         open.stream().map(release -> release.lease.name()).distinct().forEach(this::reportAbandoned);
     }
@@ -97,7 +107,7 @@ final class LockReleases {
         return context.nanos().getAsLong();
     }
 
-    /** Has at most one pending write. */
+    /** The release of one lease. It has at most one pending write. */
     private final class Release {
         private final LockLease lease;
         private final long endNanos;
@@ -117,13 +127,16 @@ final class LockReleases {
             } else if (endNanos - sentNanos <= 0) {
                 lease.revoke(outcome -> continueAt(nowNanos() + RETRY_NANOS));
             } else {
-                // Leases count whole milliseconds, and this one must not end early.
+                // Round up, because leases have whole milliseconds and this lease must not expire early.
                 long millis = (Math.max(MIN_LEASE_NANOS, endNanos - sentNanos) + 999_999) / 1_000_000;
                 lease.keepFor(Duration.ofMillis(millis), outcome -> replaced(outcome, sentNanos));
             }
         }
 
-        /** A lease counts from when it is applied, so one that was applied late is replaced once more. */
+        /**
+         * Handles the outcome of a lease replacement. A lease is timed from when it is applied, so a replacement that
+         * was applied late would last too long, and is repeated once.
+         */
         private void replaced(Outcome outcome, long sentNanos) {
             if (outcome.isDone() && (wasLate || nowNanos() - sentNanos < MIN_LEASE_NANOS)) {
                 end();

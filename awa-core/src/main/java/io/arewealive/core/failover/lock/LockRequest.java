@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Acquires a lock, at once or by waiting for it. Logs at most one warning for each call. */
+/** Acquires a lock, either immediately or by waiting for it. Logs at most one warning for each call. */
 public record LockRequest(
         ControllerContext context,
         CallerWaits waits,
@@ -39,9 +39,9 @@ public record LockRequest(
     }
 
     /**
-     * Runs a task under the lock, if it is free.
+     * Runs a task under the lock, if the lock is free.
      *
-     * @param renewing renews the lock of a task until the result is closed
+     * @param renewing keeps renewing a task's lock until the returned registration is closed
      */
     public LockAttempt run(LeaderTask task, Function<LockedTask, Registration> renewing) throws Exception {
 
@@ -53,14 +53,15 @@ public record LockRequest(
                 renewals = renewing.apply(locked);
                 locked.run(task);
             } finally {
-                renewals.close(); // after the release, for which a closing node waits
+                renewals.close(); // only after the release, so that a closing node waits for it
             }
         }
         return attempt;
     }
 
     /**
-     * Waits for the lock. Only the first caller in the queue tries to acquire it, as soon as the local copy of the records shows its release.
+     * Waits for the lock. Only the first caller in the queue tries to acquire the lock, as soon as the local copy of
+     * the records shows that it was released.
      *
      * @param requireOpen throws if the node is closed
      */
@@ -73,7 +74,7 @@ public record LockRequest(
                     attempt.acquired().isEmpty() && deadlineNanos - nowNanos() > 0;
                     isRetry = true) {
                 if (isRetry) {
-                    waits.sleep(RETRY_NANOS); // the copy may be outdated, or the store may refuse all writes
+                    waits.sleep(RETRY_NANOS); // the local copy may be outdated, or the store may refuse all writes
                 }
                 awaitTurn(queue, deadlineNanos, requireOpen);
                 attempt = writeIfFirst(queue);
@@ -91,7 +92,10 @@ public record LockRequest(
         } while (!isTurn.getAsBoolean() && deadlineNanos - nowNanos() > 0);
     }
 
-    /** Without a quorum the queue is unknown, and the write provides the reason. */
+    /**
+     * Tries to acquire the lock if this caller is first in the queue. Without a quorum the queue is unknown, so the
+     * write is attempted anyway, and its outcome provides the reason for the failure.
+     */
     private LockAttempt writeIfFirst(LockQueue queue) {
         Duration timeout = startup.await(LockLease.WRITE_TIMEOUT);
         return queue.isFirst() || !context.hasQuorum()
@@ -107,7 +111,10 @@ public record LockRequest(
         return context.hasQuorum() && context.records().snapshot().revision(LockRecords.LOCKS, name) == 0;
     }
 
-    /** A lock that this node is still releasing is not held by anyone, so the caller waits for that. */
+    /**
+     * Tries to acquire the lock. If this node is still releasing the same lock, no one actually holds it, so the caller
+     * waits for the release and tries again.
+     */
     private LockAttempt write(Duration timeout, Optional<LockQueue> queue) {
         if (startup.isStarting()) {
             return new LockAttempt.Unavailable(
@@ -134,7 +141,7 @@ public record LockRequest(
                 others -> waits.outcomeOf(then -> lock.acquire(atMost, others, timeout, then));
         Outcome outcome = queue.map(place -> place.leaveWith(acquire)).orElseGet(() -> acquire.apply(List.of()));
         if (queue.isPresent() && outcome.isRefused(Refusal.LEASE_GONE)) {
-            return writeOnce(timeout, Optional.empty()); // its place has expired
+            return writeOnce(timeout, Optional.empty()); // the place in the queue has expired
         }
         if (outcome.isDone()) {
             if (lock.renewIfLate(atMost, timeout)) {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
-/** Wakes a caller that waits for a lock when it may be its turn. Thread-safe. */
+/** Wakes a caller that is waiting for a lock when its turn may have come. Thread-safe. */
 final class LockTurns {
     private record Waiter(String lock, long place, BooleanSupplier isTurn, CompletableFuture<Boolean> woken) {}
 
@@ -24,9 +24,9 @@ final class LockTurns {
     }
 
     /**
-     * Returns when the condition may be true, the time is over, or the node closes.
+     * Blocks until the condition may be true, the time has elapsed, or the node closes.
      *
-     * @param place orders the callers that wait for this lock
+     * @param place the caller's position among the callers that wait for this lock
      */
     void await(String lock, long place, BooleanSupplier isTurn, long nanos) throws InterruptedException {
         var waiter = new Waiter(lock, place, isTurn, new CompletableFuture<>());
@@ -42,7 +42,11 @@ final class LockTurns {
         }
     }
 
-    /** Called on the node's loop, which must not read records. Only a deletion can give a caller its turn, and an acquisition takes it away. */
+    /**
+     * Wakes the first waiter of each lock that these changes may have made available. Only a deletion can give a caller
+     * its turn, and a later acquisition takes the turn away again. Called on the node's loop, which must not read
+     * records.
+     */
     void changed(List<KvChange> changes) {
         if (waiters.isEmpty()) {
             return;
@@ -62,7 +66,10 @@ final class LockTurns {
                 .ifPresent(waiter -> waiter.woken().complete(true)));
     }
 
-    /** Call after each other change of the records or of the nodes. */
+    /**
+     * Wakes the callers whose turn has come. Must be called after every change of the records or the nodes, in addition
+     * to {@link #changed}.
+     */
     void update() {
         waiters.forEach(this::wakeIfDue);
     }

@@ -10,7 +10,7 @@ import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A task under a lock, which the thread of the controller renews meanwhile. Thread-safe. */
+/** A task that runs under a lock. The rules thread renews the lock while the task is running. Thread-safe. */
 public final class LockedTask {
 
     private final ControllerContext context;
@@ -23,7 +23,7 @@ public final class LockedTask {
     private boolean isLost;
     private boolean hasEnded;
 
-    /** Called on the thread that runs the task. */
+    /** Creates an instance for the calling thread, which must be the thread that runs the task. */
     LockedTask(ControllerContext context, String name, long token, long requestedNanos, Duration atMost) {
         this.context = context;
         this.name = name;
@@ -44,7 +44,11 @@ public final class LockedTask {
         }
     }
 
-    /** Returns whether the lock was lost. The caller receives an exception then, and its thread remains interrupted only if its leadership or run has ended, too. */
+    /**
+     * Marks the task as finished, and returns true if the lock was lost. The caller then receives an exception, so the
+     * interrupt status is cleared. It is set again if the thread was also interrupted because its leadership or job run
+     * was stopped.
+     */
     private synchronized boolean end() {
         hasEnded = true;
         if (isLost) {
@@ -56,7 +60,10 @@ public final class LockedTask {
         return isLost;
     }
 
-    /** Renews the lock or interrupts the task if that is due. Returns when to call this again. */
+    /**
+     * Renews the lock if a renewal is due, and interrupts the task if the lock is lost. Returns when to call this
+     * again.
+     */
     synchronized long tick(long nowNanos, LeaseLosses.Listener losses) {
         if (!isLost && !hasEnded) {
             lease.expiredSince(nowNanos).ifPresent(nanos -> losses.expired(name, nanos));
@@ -79,7 +86,7 @@ public final class LockedTask {
         }
     }
 
-    /** Returns the name of the lock while the task runs, unless it has caused the shutdown of its node. */
+    /** Returns the name of the lock if the task is still running and did not trigger the node's shutdown. */
     synchronized Optional<String> unfinished() {
         return Optional.of(name).filter(any -> !hasEnded && !Threads.isWaitingForShutdown(caller));
     }

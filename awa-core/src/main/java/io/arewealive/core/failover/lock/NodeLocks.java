@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The locks of this node: those that it renews for tasks, and those that it has yet to release. Thread-safe. */
+/** Manages this node's locks: renews the locks of running tasks, and releases closed locks. Thread-safe. */
 public final class NodeLocks {
 
     private final ControllerContext context;
@@ -27,7 +27,11 @@ public final class NodeLocks {
     private final AtomicInteger pendingWrites = new AtomicInteger();
     private volatile boolean isClosing;
 
-    /** @param wake requests calls of {@link #tick} and {@link #isDone} */
+    /**
+     * Creates an instance without locks.
+     *
+     * @param wake requests calls of {@link #tick} and {@link #isDone}
+     */
     public NodeLocks(
             ControllerContext node,
             CallerWaits waits,
@@ -69,7 +73,7 @@ public final class NodeLocks {
         return context.incarnation() + "." + lastRequest.incrementAndGet();
     }
 
-    /** Renews the lock of a task until the result is closed. */
+    /** Keeps renewing a task's lock until the returned registration is closed. */
     public Registration keepRenewing(LockedTask task) {
         tasks.add(task);
         wake.run();
@@ -79,7 +83,10 @@ public final class NodeLocks {
         };
     }
 
-    /** Renews, interrupts, releases and wakes what is due. Call it after each change of the records, and at the returned time. */
+    /**
+     * Wakes waiting callers, sends due releases and renewals, and interrupts tasks that have lost their lock. Must be
+     * called after each change of the records, and at the returned time.
+     */
     public long tick() {
         turns.update();
         long deadline = releases.tick(context.nanos().getAsLong());
@@ -89,7 +96,10 @@ public final class NodeLocks {
         return deadline;
     }
 
-    /** Returns whether callers wait, so that each change of the nodes needs a {@link #tick}, too. */
+    /**
+     * Returns true if callers are waiting for a lock. {@link #tick} must then also be called after each change of the
+     * nodes.
+     */
     public boolean hasWaiters() {
         return !turns.isEmpty();
     }
@@ -105,7 +115,7 @@ public final class NodeLocks {
         return tasks.isEmpty() && pendingWrites.get() == 0 && (releases.isEmpty() || !context.hasQuorum());
     }
 
-    /** Returns the locks of {@code tryRun} whose tasks have not ended. */
+    /** Returns the names of the {@code tryRun} locks whose tasks are still running. */
     public List<String> unfinished() {
         return tasks.stream()
                 .flatMap(task -> task.unfinished().stream())

@@ -21,10 +21,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reports on every node the locks that their holders can no longer close. There is one problem for each holder. */
+/**
+ * Reports, on every node, the locks that cannot be closed because the holder's process is offline or has exited. There
+ * is one problem for each holder.
+ */
 public final class OrphanedLocks {
 
-    /** The uptime of a node is rounded to seconds, and may be five seconds old in a large cluster. */
+    /**
+     * The tolerance for a node's uptime, which is rounded to seconds and may be five seconds old in a large cluster.
+     */
     private static final Duration UPTIME_ERROR = Duration.ofSeconds(7);
 
     private record Orphan(String name, LockHolder holder, long lease, String cause) {}
@@ -51,10 +56,10 @@ public final class OrphanedLocks {
     }
 
     /**
-     * Returns what has happened to the process that acquired a lock; empty if it may still run.
+     * Returns what has happened to the process that acquired a lock; empty if the process may still be running.
      *
-     * @param node null if it is no longer in the table
-     * @param since when it acquired the lock, by its own clock
+     * @param node the holder's node; null if it is not in the node table
+     * @param since when the holder acquired the lock, by its own clock
      */
     static Optional<String> findLoss(@Nullable NodeStatus node, Instant since, Instant now) {
         if (node == null) {

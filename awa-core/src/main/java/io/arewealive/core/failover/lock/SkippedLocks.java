@@ -12,13 +12,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Reports the locks that {@code tryLock} did not grant because this node could not join its cluster in time. The caller assumes that another instance
- * does the work, and does not repeat work that runs only at startup. Thread-safe.
+ * Reports the locks that {@code tryLock} did not grant because this node could not join its cluster in time. The caller
+ * assumes that another instance is doing the work, so work that runs only at startup is never retried. Thread-safe.
  */
 public final class SkippedLocks {
     private static final int MAX_NAMES = 10;
 
-    /** Counted from the join, because the cluster cannot raise an alert earlier. */
+    /**
+     * How long the problem is shown. The time counts from when the node joins, because the cluster cannot raise an
+     * alert earlier.
+     */
     private static final Duration SHOWN_FOR = Duration.ofMinutes(10);
 
     private final String node;
@@ -33,7 +36,10 @@ public final class SkippedLocks {
         this.nanos = nanos;
     }
 
-    /** Records the result of a call. Once a later call for the same lock is decided, its work is known to be repeated. */
+    /**
+     * Records the result of a {@code tryLock} call. A later call that gets a definite answer removes the lock from the
+     * problem, because it shows that the application retries the work.
+     */
     public synchronized void attempted(String name, LockAttempt attempt) {
         if (!(attempt instanceof LockAttempt.Unavailable)) {
             names.remove(name);

@@ -18,8 +18,8 @@ import java.util.OptionalLong;
 /**
  * A lock as operators see it.
  *
- * @param holder the name of the node; empty, like the time, if the record cannot be read
- * @param entry the record
+ * @param holder the name of the holder's node; empty, like {@code since}, if the record cannot be read
+ * @param entry the lock's entry in the key-value store
  */
 public record StoredLock(String name, Optional<String> holder, Optional<Instant> since, long token, KvEntry entry) {
 
@@ -62,7 +62,7 @@ public record StoredLock(String name, Optional<String> holder, Optional<Instant>
                 });
     }
 
-    /** Returns the write that releases this lock, and no later one of the same name. */
+    /** Returns the write that releases this lock. The write does not affect a later lock with the same name. */
     public KvWrite release() {
         return entry.lease() == 0
                 ? new KvWrite.UnsetAtRevision(entry.key(), entry.revision())

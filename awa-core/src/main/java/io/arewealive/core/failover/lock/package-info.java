@@ -1,4 +1,4 @@
-/** Locks of the cluster: their requests, renewals, queues and releases. */
+/** Cluster-wide locks: their requests, renewals, queues and releases. */
 @NullMarked
 package io.arewealive.core.failover.lock;
 

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records an unknown outcome for runs whose process has ended or whose lease has expired, whether or not this node has their jobs.
- * The next run then need not wait for the lease. Nodes of earlier versions would wait for as long as the node of the run is online.
+ * Records an unknown outcome for runs whose process has exited or whose lease has expired, even if this node has not
+ * registered their jobs. After a process exit, the next run then need not wait for the lease to expire. Without this
+ * write, nodes with older AWA versions would wait for as long as the run's node is online.
  */
 final class AbandonedRuns {
 
@@ -23,7 +24,7 @@ final class AbandonedRuns {
     private final WriteLimit limit;
     private final Map<String, Retry> retries = new HashMap<>();
 
-    /** When to repeat the write that replaces this revision. */
+    /** When to retry the write that replaces this revision of the run record. */
     private record Retry(long revision, long nanos) {}
 
     AbandonedRuns(long incarnation, Agenda agenda, WriteLimit limit) {
@@ -37,7 +38,10 @@ final class AbandonedRuns {
         agenda.addAll();
     }
 
-    /** Returns the write to send now for a job of which this process has no run. */
+    /**
+     * Returns the write that marks the job's run as lost, if such a write is due now. Called only for jobs that this
+     * process is not running.
+     */
     Optional<JobDecision> decide(JobEntry entry, JobSnapshot snapshot, long nowNanos) {
         Retry before = retries.remove(entry.name());
         ScheduledRun run = entry.run().orElse(null);

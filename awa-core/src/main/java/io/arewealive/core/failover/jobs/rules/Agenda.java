@@ -9,15 +9,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Determines which jobs the rules must evaluate, so that a run costs the same however many other jobs there are. */
+/** Tracks which jobs the rules must evaluate, so that the cost of a run does not depend on the number of other jobs. */
 final class Agenda {
 
     private static final Duration MAX_WAIT = Duration.ofDays(1);
 
-    /** The time of the cluster is an estimate, which may go back a little. */
+    /** The backward step of the cluster time that is tolerated, because the cluster time is only an estimate. */
     private static final Duration CLOCK_JITTER = Duration.ofMillis(100);
 
-    /** If the records of so many jobs change at once, the runs of other nodes wait, so that those of this node begin first. */
+    /**
+     * The number of job records that must change at once to count as a burst. During a burst, the evaluation of other
+     * nodes' runs is delayed, so that this node's own runs start first.
+     */
     private static final int BURST = 16;
 
     private static final long BURST_DELAY_NANOS = Duration.ofMillis(400).toNanos();
@@ -49,14 +52,15 @@ final class Agenda {
         wallClock.set(job, time);
     }
 
-    /** Forgets the times of a job. Its evaluation requests those again that it still needs. */
+    /** Cancels a job's timers. The evaluation of the job sets the timers that it still needs again. */
     void cancel(String job) {
         monotonic.cancel(job);
         wallClock.cancel(job);
     }
 
     /**
-     * Returns the jobs that have changed or whose time has come; all of them after a change of the cluster, or if the clock was set back.
+     * Returns the jobs to evaluate now: those that have changed or whose timer has expired. Returns all jobs after a
+     * change in the cluster, or if the clock was set back.
      *
      * @param local the jobs of this node
      */
@@ -70,7 +74,8 @@ final class Agenda {
         if (written.size() >= BURST) {
             burstNanos = OptionalLong.of(nowNanos);
         }
-        // With a limit on the runs, most of a burst arrives in small portions.
+        // A burst lasts for a while, because with a limit on concurrent runs most of its changes arrive in small
+        // portions.
         boolean isBurst = burstNanos.isPresent() && nowNanos - burstNanos.getAsLong() < BURST_DELAY_NANOS;
         for (String name : written) {
             ScheduledJob job = local.get(name);
@@ -92,7 +97,10 @@ final class Agenda {
         return due;
     }
 
-    /** Confirms that the taken jobs were evaluated. Otherwise, as after a lack of memory, all are due again. */
+    /**
+     * Confirms that the jobs from {@link #take} were evaluated. Without this call, as after an
+     * {@code OutOfMemoryError}, all jobs are due again.
+     */
     void evaluated() {
         areAllDue = false;
     }

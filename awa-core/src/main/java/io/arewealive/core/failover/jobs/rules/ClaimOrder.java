@@ -11,21 +11,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Gives the nodes different short delays for each run, so that usually one node claims it, and not always the same one. */
+/**
+ * Gives each node a different short delay before it claims a run, so that usually only one node sends a claim, and not
+ * always the same node.
+ */
 final class ClaimOrder {
 
     private static final long TURN_MILLIS = 40;
     private static final int MAX_TURNS = 10;
 
-    /** A late run counts as overdue only after twice this time. */
+    /** The maximum claim delay. It is half of the time after which a late run counts as overdue. */
     private static final long MAX_DELAY_MILLIS = 5_000;
 
     private ClaimOrder() {}
 
-    /** @param simultaneous how many jobs became due together. The nodes before this one need time for their shares of them */
+    /**
+     * Returns how long this node waits after the due time before it claims the run.
+     *
+     * @param simultaneous the number of jobs that became due together. Nodes with an earlier turn need time to claim
+     *     their share of these jobs
+     */
     static Duration delay(JobEntry entry, DueTimes times, NextRun run, JobSnapshot snapshot, int simultaneous) {
         long key = ((long) entry.name().hashCode() << Integer.SIZE) + run.at().getEpochSecond();
-        // The cause of a failure may lie in its node, which therefore has the last turn for the retry.
+        // The node on which the run failed gets the last turn for the retry, because that node may have caused the
+        // failure.
         Optional<NodeId> failed = entry.run()
                 .filter(last -> last.state() == RunState.FAILED && run.attempt().number() > 1)
                 .map(ScheduledRun::node);
@@ -37,14 +46,15 @@ final class ClaimOrder {
             turn += rank.applyAsLong(node) < own && snapshot.isOnline(node) ? 1 : 0;
         }
         long millis = Math.min(MAX_DELAY_MILLIS, (TURN_MILLIS + simultaneous / 2) * Math.min(MAX_TURNS, turn));
-        if (millis > TURN_MILLIS * MAX_TURNS) { // the turn must come before the next due time replaces this one
+        // Limit the delay, because this node's turn must come before the next due time replaces the current one.
+        if (millis > TURN_MILLIS * MAX_TURNS) {
             millis = Math.min(
                     millis, Duration.between(run.at(), times.after(run.at())).toMillis() / 2);
         }
         return Duration.ofMillis(millis);
     }
 
-    /** Returns the nodes that have the job; all nodes, if its record does not even name this one. */
+    /** Returns the nodes that have registered the job, or all nodes if the job record does not list this node. */
     private static Collection<NodeId> competitors(JobEntry entry, JobSnapshot snapshot) {
         List<NodeId> nodes = entry.job().map(StoredJob::nodes).orElse(List.of());
         return nodes.contains(snapshot.self()) ? nodes : snapshot.nodes().keySet();

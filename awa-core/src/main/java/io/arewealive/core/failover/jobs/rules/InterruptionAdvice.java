@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** Explains the failure of an interrupted run, with the options that would have changed its outcome. */
+/** Explains why an interrupted run failed, and names the job options that would have changed the outcome. */
 final class InterruptionAdvice {
 
     private static final long MAX_LEASE_SECONDS = Duration.ofHours(1).toSeconds();
@@ -14,7 +14,11 @@ final class InterruptionAdvice {
 
     private InterruptionAdvice() {}
 
-    /** @param outage for how long no renewal of the lease was answered, if that is the cause */
+    /**
+     * Returns the failure message of an interrupted run.
+     *
+     * @param outage how long no lease renewal was answered, if that caused the interruption
+     */
     static String failure(Interruption cause, Optional<String> thrown, JobOptions options, Optional<Duration> outage) {
         var text = new StringJoiner("; ")
                 .add(cause.text() + thrown.map(each -> ": " + each).orElse(""));

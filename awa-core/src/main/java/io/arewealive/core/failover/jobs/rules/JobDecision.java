@@ -17,29 +17,29 @@ public sealed interface JobDecision {
         long number();
     }
 
-    /** Records a run and grants its lease. */
+    /** Claims a run: writes the run record and grants the run's lease. */
     record ClaimRun(long number, JobEntry entry, ScheduledRun run, String exitProofDigest, Duration lease)
             implements Write {}
 
     /** Renews the lease of a run. */
     record RenewRun(long number, long lease) implements Write {}
 
-    /** Records the outcome of a run with its event, and releases its lease unless that is 0. */
+    /** Records the outcome of a run together with its event, and releases the run's lease unless {@code lease} is 0. */
     record EndRun(long number, JobEntry entry, JobEvents.End end, long lease) implements Write {}
 
     /** Releases the lease of a run whose record has been deleted or replaced. */
     record ReleaseRun(long number, long lease) implements Write {}
 
-    /** Writes the record of a job. */
+    /** Writes the job record. */
     record StoreJob(long number, JobEntry entry, StoredJob job) implements Write {}
 
-    /** Runs a job. The end is reported to {@link ScheduleRules#ended}. */
+    /** Starts a run. Its completion must be reported to {@link ScheduleRules#ended}. */
     record Begin(String name, Instant due, int attempt, long token) implements JobDecision, JobRun {}
 
     /** Interrupts the run of a job. */
     record Interrupt(String name, Interruption cause) implements JobDecision {}
 
-    /** Reports when a job that this node has registered runs next; never, if it is paused. */
+    /** Reports when a job that this node has registered runs next. {@code next} is empty if the job is paused. */
     record Announce(String name, String schedule, Optional<Instant> next) implements JobDecision {}
 
     /** Reports that the due times of a job cannot be determined. */

@@ -4,11 +4,11 @@ import io.arewealive.internal.DueTimes;
 import java.util.OptionalLong;
 
 /**
- * What any node needs to know to tell whether a job is on time.
+ * The stored properties of a job from which any node can determine whether the job is on time.
  *
- * @param schedule the text of its {@link DueTimes}
- * @param catchesUp whether missed due times are made up
- * @param maxRunning the limit of its node for simultaneous runs
+ * @param schedule the text of the job's {@link DueTimes}
+ * @param catchesUp whether the job catches up on missed runs
+ * @param maxRunning the limit on concurrent runs of the node that stored this definition
  */
 public record JobDefinition(
         String schedule, boolean catchesUp, OptionalLong timeLimitMillis, OptionalLong maxRunning) {}

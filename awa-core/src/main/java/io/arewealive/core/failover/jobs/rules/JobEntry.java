@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The records of one job. A revision is 0 if the record does not exist; otherwise an empty content cannot be read.
+ * The records of one job. A revision is 0 if the record does not exist. If a record is empty although its revision is
+ * not 0, the record is unreadable.
  *
  * @param times the stored schedule; empty if this node cannot evaluate it
  */
@@ -25,22 +26,27 @@ public record JobEntry(
         return new JobEntry(name, Optional.empty(), 0, Optional.empty(), 0, Optional.empty(), Optional.empty());
     }
 
-    /** Returns whether all records can be read. Otherwise the job does not run until an operator deletes them. */
+    /**
+     * Returns true if the job record and the run record are readable or absent. Otherwise the job does not run until an
+     * operator deletes the unreadable record.
+     */
     public boolean isReadable() {
         return (job.isPresent() || jobRevision == 0) && (run.isPresent() || runRevision == 0);
     }
 
-    /** Returns the record of the job, or a substitute for one that only earlier versions have run. */
+    /**
+     * Returns the job record, or a default for a job without one, such as a job that only older AWA versions have run.
+     */
     public StoredJob jobOrDefault() {
         return job.orElseGet(() -> StoredJob.of(new JobDefinition(
                 run.map(ScheduledRun::schedule).orElse(""), true, OptionalLong.empty(), OptionalLong.empty())));
     }
 
     /**
-     * Returns up to when these due times count as done. After a change of the schedule, earlier ones are not missed: the job ran by the
-     * former schedule.
+     * Returns the time up to which the due times of a schedule count as done. After a schedule change, due times before
+     * the change do not count as missed, because the job ran on its previous schedule.
      *
-     * @param registered when this node first knew of them, in case the cluster does not
+     * @param registered when this node first knew the schedule; used if the job record has no such time
      */
     Instant doneUntil(DueTimes due, Instant registered) {
         Instant since = job.filter(each -> DueTimes.isSame(each.definition().schedule(), due.text()))
@@ -54,7 +60,10 @@ public record JobEntry(
                 .orElse(since);
     }
 
-    /** Returns the run that follows the stored one, given the next one by the schedule. */
+    /**
+     * Returns the next run, which is the given scheduled run, a retry of the last run, or a run that an operator has
+     * requested.
+     */
     Optional<NextRun> next(Optional<NextRun> scheduled, Instant skippedUntil, Instant now) {
         Instant done = later(run.map(ScheduledRun::due).orElse(Instant.MIN), skippedUntil);
         return NextRun.choose(

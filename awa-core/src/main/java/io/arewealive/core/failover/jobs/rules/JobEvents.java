@@ -12,20 +12,26 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** The events of jobs that are no alerts. They have no type of their own, because nodes and clients of earlier versions reject unknown types. */
+/**
+ * Creates the job events that are not alerts. They reuse existing event types, because nodes and clients with older AWA
+ * versions reject unknown types.
+ */
 public final class JobEvents {
     private JobEvents() {}
 
-    /** A run that has ended, as it is to be stored, and its event. */
+    /** A finished run in the form in which it is stored, and the event to publish with it. */
     public record End(ScheduledRun run, Optional<ClusterEventDraft> event) {
 
-        /** The event keeps the whole message. */
+        /** Returns a copy whose run is trimmed to fit the remaining record space. The event keeps the full message. */
         End within(RecordSpace space) {
             return new End(space.fit(run), event);
         }
     }
 
-    /** Describes the end of a run. An attempt that is repeated is an event; it counts as a failure of the job only if it has hung. */
+    /**
+     * Returns the record and the event for a finished run. A failed attempt that will be retried only produces an
+     * event, and counts as a job failure only if it hung. No event is produced for a job that is already failing.
+     */
     static End ofEnd(JobEntry entry, ScheduledRun run) {
         Optional<Instant> before = entry.run().flatMap(ScheduledRun::failingSince);
         if (run.state() == RunState.DONE) {
@@ -48,7 +54,7 @@ public final class JobEvents {
                 Map.of("job", job, "state", Words.of(JobState.RETRYING), "problem", text));
     }
 
-    /** Returns the event for the request of an operator. */
+    /** Returns the event for an operator's request. */
     public static ClusterEventDraft requested(String job, JobOperation operation, String author) {
         String action = switch (operation) {
             case RUN_NOW -> "requested a run of";

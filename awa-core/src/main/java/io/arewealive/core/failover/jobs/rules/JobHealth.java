@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Determines the state of a job from its records, on any node. */
 public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queues, Instant now) {
-    /** How late a run may begin, or end after its time limit. */
+    /** How late a run may start, and how long it may exceed its time limit, before it counts as overdue or hanging. */
     static final Duration TOLERANCE = Duration.ofSeconds(10);
 
     private static final Duration MAX_OVERRUN = Duration.ofMinutes(1);
@@ -26,7 +26,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     public JobStatus status() {
         try {
             return entry.isReadable() ? evaluate() : status(JobState.UNKNOWN, Optional.empty(), Optional.empty());
-        } catch (ArithmeticException | DateTimeException e) { // a stored time is beyond the calendar
+        } catch (ArithmeticException | DateTimeException e) { // a stored time is out of range
             return new JobStatus(
                     entry.name(),
                     definition().schedule(),
@@ -39,13 +39,16 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     }
 
     /**
-     * The failure of a job that has not succeeded since.
+     * The latest failure of a job that has not succeeded since.
      *
-     * @param isLost whether the outcome of that run is unknown
+     * @param isLost whether the outcome of the failed run is unknown
      */
     public record Failure(boolean isLost, String text) {}
 
-    /** Returns the latest failure if no run has succeeded since, unless the job is paused. The history may have given way. */
+    /**
+     * Returns the latest failure if no run has succeeded since and the job is not paused. The failure has a generic
+     * text if the run history was dropped to save space.
+     */
     public Optional<Failure> unresolvedFailure() {
         return entry.run()
                 .filter(run ->
@@ -116,7 +119,10 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         return snapshot.quorum() && entry.jobOrDefault().nodes().stream().anyMatch(snapshot::isOnline);
     }
 
-    /** A job that skips missed due times stays overdue until a node can run it. */
+    /**
+     * Returns the time of the next run. While no node can run the job, a missed due time is returned even for a job
+     * that skips missed runs, so that the job stays overdue.
+     */
     private Optional<Instant> next() {
         Optional<NextRun> scheduled = entry.times()
                 .map(times -> NextRun.scheduled(
@@ -133,7 +139,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         return entry.lease().isEmpty() && possible.plus(TOLERANCE).isBefore(now);
     }
 
-    /** Returns whether a run that is still in progress at this time hangs. */
+    /** Returns true if a run counts as hanging when it is still in progress at the given time. */
     static boolean hangs(JobEntry entry, ScheduledRun run, Instant now) {
         OptionalLong limit = entry.jobOrDefault().definition().timeLimitMillis();
         return limit.isPresent()
@@ -153,7 +159,10 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
                         .allMatch(now::isAfter);
     }
 
-    /** Returns a request that a recovery has skipped, or a due time unless a later run is due within a minute. */
+    /**
+     * Returns the due time of a scheduled or requested run that was skipped because of a cluster recovery. A scheduled
+     * run is returned only if the job catches up on missed runs and no later run is due within a minute.
+     */
     private Optional<Instant> skippedDue() {
         return entry.times()
                 .filter(times ->

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the jobs of this node in the cluster, and removes this node from those that it does not have. Runs do not wait for that. */
+/**
+ * Writes this node's jobs to the job records, and removes this node from the records of jobs that it does not have.
+ * Runs do not wait for these writes.
+ */
 final class JobRegistrations {
     private static final int MAX_NODES = 20;
 
@@ -21,7 +24,7 @@ final class JobRegistrations {
     private final Agenda agenda;
     private final WriteLimit limit;
 
-    /** Before when the record of a job is not written again. */
+    /** The earliest time at which each job record may be written again, keyed by job name. */
     private final Map<String, Long> notBeforeNanos = new HashMap<>();
 
     JobRegistrations(WriteLimit limit, Agenda agenda) {
@@ -29,7 +32,11 @@ final class JobRegistrations {
         this.agenda = agenda;
     }
 
-    /** @param job the job, if this node has it or still runs it */
+    /**
+     * Returns the write that brings a job record up to date, if one is needed and may be sent now.
+     *
+     * @param job the local job state; null unless this node has registered the job or is still running it
+     */
     Optional<JobDecision> decide(JobEntry entry, @Nullable ScheduledJob job, JobSnapshot snapshot, long nowNanos) {
         Long notBefore = notBeforeNanos.get(entry.name());
         if (notBefore != null && nowNanos - notBefore < 0) {
@@ -55,7 +62,10 @@ final class JobRegistrations {
                 : Optional.empty();
     }
 
-    /** Of different definitions, that of the last node counts while that node is online. */
+    /**
+     * Returns true if this node must write the job record. If the nodes' definitions differ, the definition of the last
+     * node in the record applies while that node is online.
+     */
     private static boolean isOutdated(ScheduledJob job, JobEntry entry, JobSnapshot snapshot) {
         StoredJob stored = entry.jobOrDefault();
         List<NodeId> nodes = stored.nodes();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param quorum whether this node is up to date and records can be written
  * @param entries the stored jobs, by name; each is parsed when it is first needed
  * @param nodes the node table, including this node
- * @param skippedUntil due times up to this one count as done, because the records of their runs may have been lost
+ * @param skippedUntil due times up to this time count as done, because the records of their runs may have been lost
  */
 public record JobSnapshot(
         NodeId self,
@@ -32,13 +32,14 @@ public record JobSnapshot(
         Map<NodeId, Member> nodes,
         Instant skippedUntil) {
     /**
-     * A node as observed by this one.
+     * A node as this node observes it.
      *
-     * @param isEarlierVersion whether it runs jobs without reading or writing their {@link StoredJob}
+     * @param isEarlierVersion whether the node has an older AWA version, which runs jobs without reading or writing
+     *     their {@link StoredJob}
      */
     public record Member(String name, NodeState state, boolean isEarlierVersion) {}
 
-    /** Returns whether both differ at most in their jobs. */
+    /** Returns true if the two snapshots differ at most in their jobs. */
     boolean hasSameCluster(JobSnapshot other) {
         return complete == other.complete
                 && quorum == other.quorum
@@ -46,13 +47,16 @@ public record JobSnapshot(
                 && skippedUntil.equals(other.skippedUntil);
     }
 
-    /** Returns the records of a job, which may have none. */
+    /** Returns the records of a job, or an empty entry if the job has no records. */
     public JobEntry entry(String job) {
         Supplier<JobEntry> entry = entries.get(job);
         return entry == null ? JobEntry.absent(job) : entry.get();
     }
 
-    /** Extends the time up to which a job is done by the skipped due times. Without any, a fixed delay does not begin again. */
+    /**
+     * Returns {@code skippedUntil} if a due time after {@code done} was skipped, and otherwise {@code done}. A recovery
+     * that skipped nothing therefore does not restart a fixed delay.
+     */
     Instant withSkipped(DueTimes times, Instant done) {
         return done.isBefore(skippedUntil) && !times.after(done).isAfter(skippedUntil) ? skippedUntil : done;
     }
@@ -71,7 +75,10 @@ public record JobSnapshot(
         return names(entry.jobOrDefault().nodes().stream().flatMap(node -> Stream.ofNullable(nodes.get(node))));
     }
 
-    /** Returns the names of the nodes that may have any job. */
+    /**
+     * Returns the names of the nodes with an older AWA version that have not left. These nodes may have any job,
+     * because they do not record their jobs.
+     */
     public List<String> earlierVersions() {
         return names(nodes.values().stream().filter(Member::isEarlierVersion));
     }
@@ -83,7 +90,10 @@ public record JobSnapshot(
                 .toList();
     }
 
-    /** Returns the last run. One in progress has an unknown outcome if it has no lease, or if its node is not available. */
+    /**
+     * Returns the last run. A run in progress is returned with an unknown outcome if its lease is gone, or if its node
+     * is neither online nor suspect.
+     */
     public Optional<ScheduledRun> observedRun(JobEntry entry) {
         return entry.run().map(run -> {
             boolean isAvailable = isOnline(run.node()) || stateOf(run.node()) == NodeState.SUSPECT;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
-/** A run that this process has claimed successfully, until its end is recorded. */
+/** The state of a run from its successful claim by this process until its outcome is recorded. */
 final class LocalRun {
 
     final long token;
@@ -28,7 +28,9 @@ final class LocalRun {
     private Optional<Interruption> interruption = Optional.empty();
     private Optional<String> thrown = Optional.empty();
 
-    /** The last renewal before the outage that has interrupted the run, until that outage is over. */
+    /**
+     * When the last confirmed renewal was sent, if an outage has interrupted the run. Empty once the outage is over.
+     */
     private OptionalLong silentSinceNanos = OptionalLong.empty();
 
     private Optional<Duration> outage = Optional.empty();
@@ -54,12 +56,15 @@ final class LocalRun {
         return run.state() != RunState.RUNNING;
     }
 
-    /** Returns whether the lease was lost before the run could begin. */
+    /** Returns true if the lease was lost before the run could start. */
     boolean isVoid() {
         return isLost && !hasBegun();
     }
 
-    /** Returns the lease with the time that it would have on a node with this timing, if that is shorter and the run continues. */
+    /**
+     * Returns the run's lease with the duration that it would have under the given node timing. Empty if that duration
+     * is not shorter, or if the run has finished.
+     */
     Optional<ShorterLease> leftBehind(LeaseTiming node) {
         Duration time =
                 RunTiming.of(options, job.definition.times(), run.due(), node).timeToLive();
@@ -76,7 +81,10 @@ final class LocalRun {
         isLost |= beganNanos.stream().anyMatch(nanos);
     }
 
-    /** Begins or interrupts the run. After a claim that was confirmed late, it begins only when a renewal has been confirmed. */
+    /**
+     * Returns the decision to start or interrupt the run, if one is due. If the claim was confirmed late, the run
+     * starts only after a renewal has been confirmed.
+     */
     Optional<JobDecision> decide(long nowNanos) {
         if (!hasBegun() && !isLost && lease.isHeld(nowNanos + timing.lease().toNanos() / 2)) {
             beganNanos = OptionalLong.of(nowNanos);
@@ -99,7 +107,7 @@ final class LocalRun {
         return interruption.map(cause -> new JobDecision.Interrupt(job.name, cause));
     }
 
-    /** Returns when the time of the run is over. */
+    /** Returns when the run must be interrupted because of its time limit or its stop timeout. */
     long deadlineNanos() {
         return hasBegun() && interruption.isEmpty()
                 ? Math.min(limitNanos(), job.stopNanos.orElse(Long.MAX_VALUE))
@@ -112,12 +120,15 @@ final class LocalRun {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns whether the end of the run must not be recorded yet, because it states the length of the outage. */
+    /**
+     * Returns true while the outage that interrupted the run continues. The run's outcome must not be recorded until
+     * then, because its message states the length of the outage.
+     */
     boolean isInOutage() {
         return silentSinceNanos.isPresent();
     }
 
-    /** An outage is over when the cluster has renewed or ended the lease. */
+    /** Records the length of the outage once it is over, which is when the cluster has renewed or removed the lease. */
     void updateOutage(boolean hasLease, long nowNanos) {
         if (isInOutage() && (!hasLease || lease.confirmedNanos() != silentSinceNanos.getAsLong())) {
             outage = Optional.of(Duration.ofNanos(nowNanos - silentSinceNanos.getAsLong()));
@@ -138,7 +149,10 @@ final class LocalRun {
         run = run.endedAs(failure(), result, now);
     }
 
-    /** Its task was never called, so another node can run this due time even if the job runs at most once. */
+    /**
+     * Finishes a run whose task was never called. Unless the run has lost its lease or exceeded its time limit, another
+     * node may then run this due time, even if the job runs at most once.
+     */
     void declined(Instant now) {
         if (interruption.filter(cause -> cause != Interruption.STOPPED).isPresent()) {
             ended(Optional.empty(), now);

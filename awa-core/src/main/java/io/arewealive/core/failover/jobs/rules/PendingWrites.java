@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The writes of the rules whose outcome is needed. */
+/** Tracks the pending writes whose outcome the rules need. */
 final class PendingWrites {
     private final Map<Long, Consumer<Outcome>> handlers = new HashMap<>();
     private final Agenda agenda;
@@ -20,7 +20,10 @@ final class PendingWrites {
         return handlers.isEmpty();
     }
 
-    /** Returns the number of a new write. Its job is evaluated after the outcome. */
+    /**
+     * Registers a write and returns its number. When the outcome arrives, the handler is called and the job is
+     * evaluated again.
+     */
     long add(String job, Consumer<Outcome> handler) {
         handlers.put(++lastNumber, handler.andThen(outcome -> agenda.add(job)));
         return lastNumber;

@@ -11,35 +11,44 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Determines from the records whether a late job only waits in a {@link RunQueue} that advances. Not thread-safe. */
+/**
+ * Determines from the records whether a late job is merely waiting in a {@link RunQueue} that is making progress. Not
+ * thread-safe.
+ */
 public final class QueueProgress {
 
-    /** For how long runs without a time limit may keep all others waiting. */
+    /** How long runs without a time limit may block the queue before the queue counts as stalled. */
     private static final Duration MAX_STANDSTILL = Duration.ofMinutes(10);
 
     private final JobSnapshot snapshot;
     private final Instant now;
     private @Nullable Map<NodeId, Load> loads;
 
-    /** @param runs those in progress, and those that have just ended */
+    /**
+     * The load of one node.
+     *
+     * @param runs the number of runs that are in progress or have just finished
+     */
     private record Load(int runs, boolean advances) {
         Load plus(Load other) {
             return new Load(runs + other.runs, advances || other.advances);
         }
     }
 
-    /** Creates an instance, which reads all jobs when it is first asked about one with a limit. */
+    /**
+     * Creates an instance. It reads all jobs only when it is first asked about a job with a limit on concurrent runs.
+     */
     public QueueProgress(JobSnapshot snapshot, Instant now) {
         this.snapshot = snapshot;
         this.now = now;
     }
 
-    /** Returns whether a node that has the job is at its limit. */
+    /** Returns true if an online node that has the job is at its limit on concurrent runs. */
     boolean isQueued(JobEntry entry) {
         return fullNodes(entry).findAny().isPresent();
     }
 
-    /** Returns whether runs begin and end on such a node. */
+    /** Returns true if a node that has the job is at its limit, but is still starting and finishing runs. */
     boolean advances(JobEntry entry) {
         return fullNodes(entry).anyMatch(Load::advances);
     }

@@ -2,19 +2,25 @@ package io.arewealive.core.failover.jobs.rules;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
 
-/** How much of the space for AWA's records is left. Histories and messages of runs give way before locks, leaderships and runs are refused. */
+/**
+ * How much of the space for AWA's records is left. When space runs low, run histories and messages are dropped first,
+ * so that locks, leaderships and runs are not refused.
+ */
 enum RecordSpace {
     AMPLE,
-    /** New records have no history, and a short message. */
+    /** New run records have no history and a shortened message. */
     SCARCE,
-    /** Histories and messages are removed, also from existing records. */
+    /** Histories and messages are removed, even from existing run records. */
     EXHAUSTED;
 
     private static final long SIXTEENTH = KvState.MAX_OWN_BYTES / 16;
     private static final int SHORT_MESSAGE = 100;
     private static final String REMOVED_MESSAGE = "see the log";
 
-    /** Returns the state at this size. Removal continues below the size at which it began, so that it does not begin again with each write. */
+    /**
+     * Returns the next state for the given total record size. {@link #EXHAUSTED} is left at a lower size than it is
+     * entered, so that the removal does not restart with every write.
+     */
     RecordSpace at(long usedBytes) {
         if (usedBytes > (this == EXHAUSTED ? 13 : 14) * SIXTEENTH) {
             return EXHAUSTED;
@@ -22,7 +28,7 @@ enum RecordSpace {
         return usedBytes > 12 * SIXTEENTH ? SCARCE : AMPLE;
     }
 
-    /** Returns as much of a run as may be stored. */
+    /** Returns the run, trimmed as this state requires. */
     ScheduledRun fit(ScheduledRun run) {
         return this == AMPLE ? run : run.withoutHistory(run.message().map(this::fit));
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The lease of a run in progress. It has a record of its own, because that of the run must outlive it.
+ * The lease of a run in progress. The lease has its own record, because the run record must outlive the lease.
  *
  * @param number the fencing token
  * @param holder the content of the record; empty if it cannot be read
@@ -13,14 +13,15 @@ import java.util.Optional;
 public record RunLease(long number, Optional<Holder> holder) {
 
     /**
-     * The run that holds a lease.
+     * Identifies the run that holds a lease.
      *
-     * @param start the incarnation of its node
-     * @param exitProofDigest the digest of the secret that proves the end of its process; empty if no guard watches it
+     * @param start the incarnation of the run's node
+     * @param exitProofDigest the digest of the secret that proves that the run's process has exited; empty if the
+     *     process has no guard process
      */
     public record Holder(NodeId node, long start, Instant due, String exitProofDigest) {}
 
-    /** Returns whether this run holds the lease. */
+    /** Returns true if the given run holds this lease. */
     public boolean isOf(ScheduledRun run) {
         return holder.filter(
                         each -> run.isOf(each.node(), each.start()) && run.due().equals(each.due()))

@@ -7,18 +7,21 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Limits the simultaneous runs of this node. Further due jobs wait unclaimed, so that any node with room can take them, the oldest first. */
+/**
+ * Limits the number of concurrent runs on this node. Further due jobs wait unclaimed, so that any node with a free slot
+ * can claim them, oldest first.
+ */
 final class RunQueue {
 
     private final Timers<Instant> waiting = new Timers<>();
 
-    /** The jobs that are being claimed or run. */
+    /** The jobs that occupy a slot, because they are being claimed or are running. */
     private final Set<String> admitted = new HashSet<>();
 
     private final Set<String> running = new HashSet<>();
     private OptionalLong limit = OptionalLong.empty();
 
-    /** The job whose turn it is, during {@link #advance}. */
+    /** The job to which {@link #advance} is currently offering a slot; empty at other times. */
     private String offered = "";
 
     /** Whether the job that is being evaluated has to wait. */
@@ -32,7 +35,10 @@ final class RunQueue {
         return limit;
     }
 
-    /** Returns whether a job may be claimed now. With a limit, that is only so during {@link #advance}, when all due jobs are known. */
+    /**
+     * Returns true if a job may be claimed now, and otherwise queues the job. With a limit, jobs are admitted only
+     * during {@link #advance}, when all due jobs are known.
+     */
     boolean admits(String job, Instant due) {
         if (limit.isEmpty()) {
             return true;
@@ -46,22 +52,28 @@ final class RunQueue {
         return !isWaiting;
     }
 
-    /** Returns whether a claimed run may begin. A claim with an unknown outcome can succeed after its room has gone to another job. */
+    /**
+     * Returns true if a claimed run may start. This needs a separate check, because a claim with an unknown outcome can
+     * succeed after its slot has gone to another job.
+     */
     boolean mayBegin() {
         return running.size() < limit.orElse(Long.MAX_VALUE);
     }
 
-    /** Returns whether a job has been waiting here, or is being claimed after that. */
+    /** Returns true if a job is waiting in this queue or has been admitted. */
     boolean contains(String job) {
         return admitted.contains(job) || waiting.timeOf(job).isPresent();
     }
 
-    /** Leaves the job that is being evaluated in the queue, if it is there. */
+    /** Keeps the job that is being evaluated in the queue, if it is queued. */
     void keepPlace() {
         isWaiting = true;
     }
 
-    /** Ends the evaluation of a job. It leaves the queue unless it has asked for admission again. */
+    /**
+     * Completes the evaluation of a job. The job leaves the queue unless it asked for admission again, or
+     * {@link #keepPlace} was called.
+     */
     void evaluated(String job, boolean isClaiming, Optional<LocalRun> local) {
         if (!isWaiting) {
             waiting.cancel(job);
@@ -80,7 +92,7 @@ final class RunQueue {
         }
     }
 
-    /** Evaluates the oldest waiting jobs for as long as there is room. */
+    /** Evaluates the waiting jobs, oldest first, while a slot is free and the write limit permits a claim. */
     void advance(WriteLimit writes, Consumer<String> evaluate) {
         while (!waiting.isEmpty() && admitted.size() < limit.orElseThrow() && writes.hasRoom()) {
             offered = waiting.firstJob();

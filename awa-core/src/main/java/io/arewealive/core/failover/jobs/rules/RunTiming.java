@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The durations that follow from the lease of a job.
+ * The durations that are derived from a job lease.
  *
  * @param lease the longest pause that a run is certain to survive
  */
@@ -18,9 +18,10 @@ record RunTiming(Duration lease) {
     private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(1);
 
     /**
-     * Returns the timing of the run that is due at this time.
+     * Returns the timing of the run that is due at the given time.
      *
-     * @param node that of leaderships, whose lease outlasts a Raft election. A long lease of the node applies unless the job states its own
+     * @param node the lease timing of leaderships. Its configured lease outlasts a Raft election, and is also the
+     *     shortest job lease. If the node uses a long lease, that lease applies unless the job sets its own
      */
     static RunTiming of(JobOptions options, DueTimes times, Instant due, LeaseTiming node) {
         Duration interval = longer(Duration.between(due, times.after(due)), MIN_DEFAULT);
@@ -37,7 +38,10 @@ record RunTiming(Duration lease) {
         return lease.dividedBy(6);
     }
 
-    /** Returns for how long a run relies on a renewal. A pause may begin just before the next one, which must be confirmed afterwards. */
+    /**
+     * Returns how long a run relies on a confirmed renewal. This exceeds the job lease, because a pause may begin just
+     * before the next renewal, and that renewal must still be confirmed after the pause.
+     */
     Duration tenure() {
         return renewal().plus(lease).plus(CONFIRMATION_TIME);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The jobs that another available node runs by a different schedule than this one. */
+/** Tracks the jobs that another online node runs on a different schedule than this node. */
 final class ScheduleConflicts {
 
     private PersistentMap<String> byJob = PersistentMap.empty();
@@ -24,7 +24,7 @@ final class ScheduleConflicts {
         }
     }
 
-    /** Returns their descriptions, as an immutable map. */
+    /** Returns an immutable map from job name to a description of the conflict. */
     Map<String, String> byJob() {
         return byJob;
     }

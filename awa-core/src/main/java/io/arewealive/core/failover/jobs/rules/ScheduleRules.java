@@ -23,20 +23,25 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * Runs scheduled jobs once in the cluster for each due time.
+ * Decides when this node runs scheduled jobs, so that each due time is run once in the cluster.
  *
- * <p>The last run of each job is stored in a record. A node that finds a job due writes that it runs it, on condition that the record has
- * not changed since. One node succeeds, and runs the job only after it has seen its own write. If the node of a run is lost before it
- * reports the end, the outcome is unknown. The record also states whether another attempt follows.
+ * <p>The last run of each job is stored in a record. A node that finds a job due claims the run by writing this record,
+ * on condition that the record has not changed. Only one node succeeds, and it runs the job only after it has seen its
+ * own write. If that node is lost before it records the outcome, the outcome is unknown. The record also states whether
+ * another attempt follows.
  *
- * <p>The same write grants a lease, and no other run is claimed while it exists. The node renews it until the run has ended, and interrupts
- * the run before the store can expire it.
+ * <p>The claim also grants a lease, and no other run of the job is claimed while the lease exists. The node renews the
+ * lease until the run has finished. If the renewals fail, the node interrupts the run before the store can expire the
+ * lease.
  *
- * <p>Does no I/O: events and the time are the input, decisions the output. Not thread-safe.
+ * <p>Does no I/O: events and the time are the input, and decisions are the output. Not thread-safe.
  */
 public final class ScheduleRules {
 
-    /** The default job lease of the only node while it is being debugged. A breakpoint suspends the thread that renews the lease. */
+    /**
+     * The default job lease while the only node of a cluster is being debugged. It is long because a breakpoint
+     * suspends the thread that renews the lease.
+     */
     public static final Duration DEBUG_LEASE = Duration.ofMinutes(10);
 
     private static final Duration BROKEN_RETRY_DELAY = Duration.ofMinutes(1);
@@ -56,10 +61,10 @@ public final class ScheduleRules {
     private final ScheduleConflicts conflicts = new ScheduleConflicts();
     private final RunQueue queue = new RunQueue();
 
-    /** The jobs that wait for the claim of another node, or for a run without a lease. */
+    /** The jobs that wait for another node's claim, or for a run that is in progress without a lease. */
     private final Set<String> waitingForOthers = new HashSet<>();
 
-    /** The jobs whose last run is being stored in a smaller form. */
+    /** The jobs whose run record is being rewritten in a smaller form to save space. */
     private final Set<String> trimming = new HashSet<>();
 
     private final List<JobDecision> decisions = new ArrayList<>();
@@ -75,11 +80,12 @@ public final class ScheduleRules {
     private RecordSpace space = RecordSpace.AMPLE;
 
     /**
-     * Creates the rules for one start of a node.
+     * Creates the rules for one incarnation of a node.
      *
      * @param start the incarnation of this node
-     * @param exitProofDigest the digest of the secret that proves the end of this process; empty if no guard watches it
-     * @param timing that of leaderships; no run has a shorter lease
+     * @param exitProofDigest the digest of the secret that proves that this process has exited; empty if there is no
+     *     guard process
+     * @param timing the lease timing of leaderships, which is also the shortest job lease
      */
     public ScheduleRules(long start, String exitProofDigest, LeaseTiming timing) {
         this.incarnation = start;
@@ -88,7 +94,7 @@ public final class ScheduleRules {
         this.leadershipTiming = timing;
     }
 
-    /** Changes the shortest lease of future runs. */
+    /** Sets the lease timing of leaderships, which determines the shortest lease of future runs. */
     public void setTiming(LeaseTiming timing) {
         leadershipTiming = timing;
     }
@@ -98,7 +104,7 @@ public final class ScheduleRules {
         isDebugged = true;
     }
 
-    /** Reports the size of all of AWA's records. */
+    /** Reports the total size of AWA's records, which determines whether run records are trimmed. */
     public void setRecordBytes(long bytes) {
         RecordSpace before = space;
         space = before.at(bytes);
@@ -107,7 +113,7 @@ public final class ScheduleRules {
         }
     }
 
-    /** Limits the simultaneous runs of this node. Call it before the first job is registered. */
+    /** Limits the number of concurrent runs on this node. Must be called before the first job is registered. */
     public void limitRuns(int runs) {
         queue.setLimit(runs);
     }
@@ -115,7 +121,7 @@ public final class ScheduleRules {
     /**
      * Registers a job on this node.
      *
-     * @param catchesUp whether a missed due time is made up for later
+     * @param catchesUp whether the job catches up on a missed run
      * @param now the wall-clock time. If the cluster does not know the job, earlier due times do not count as missed
      */
     public void enter(String name, DueTimes due, boolean catchesUp, JobOptions options, Instant now) {
@@ -132,7 +138,7 @@ public final class ScheduleRules {
         agenda.add(name);
     }
 
-    /** Reports that the process with this exit proof has ended, so that the leases of its runs can be released. */
+    /** Reports that the process with this exit proof has exited, so that the leases of its runs can be released. */
     public void processEnded(String endedProofDigest) {
         if (!endedProofDigest.isEmpty()) {
             abandonedRuns.processEnded(endedProofDigest);
@@ -147,11 +153,16 @@ public final class ScheduleRules {
         }
     }
 
-    /** Reports for which times the cluster may have forgotten the leases that existed then. */
+    /**
+     * Discards the claims and runs whose leases the cluster may have forgotten.
+     *
+     * @param nanos tests whether a lease that existed at a given time may have been forgotten
+     */
     public void leasesLost(LongPredicate nanos) {
         agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
-            // A recovery may apply a claim that had failed, with a token that another node has used.
+            // Discard the claim, because a recovery may apply a claim that had failed, with a fencing token that
+            // another node has already used.
             if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
                 job.claim = Optional.empty();
                 job.localRun.ifPresent(LocalRun::lose);
@@ -160,7 +171,10 @@ public final class ScheduleRules {
         }
     }
 
-    /** Returns when the rules interrupt the run of a removed job; empty if the caller does so, and the task determines the outcome. */
+    /**
+     * Returns how long after the removal of a job the rules interrupt its run. If the result is empty, the caller must
+     * interrupt the run, and the task's own result determines the outcome.
+     */
     public static Optional<Duration> timeAfterRemoval(JobOptions options) {
         return options.stopTimeout().or(() -> Optional.of(Duration.ZERO).filter(time -> options.isRerunIfLost()));
     }
@@ -172,7 +186,9 @@ public final class ScheduleRules {
                 .ifPresent(job -> job.withdraw(timeAfterRemoval(job.definition.options()), nowNanos));
     }
 
-    /** Removes all jobs from this node, which stops. The stop timeout applies to those that have none. */
+    /**
+     * Removes all jobs because this node is stopping. The given stop timeout applies to jobs that do not set their own.
+     */
     public void withdrawAll(Duration stopTimeout, long nowNanos) {
         isClosing = true;
         agenda.addAll();
@@ -181,7 +197,7 @@ public final class ScheduleRules {
         }
     }
 
-    /** Reports that a run on this node has ended, and what it has thrown. */
+    /** Reports that a run on this node has finished, with a description of its exception if it threw one. */
     public void ended(String name, Optional<String> thrown, Instant now) {
         localRun(name).ifPresent(local -> local.ended(thrown, now));
         agenda.add(name);
@@ -199,9 +215,9 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns what to do now.
+     * Evaluates the jobs on the agenda, and returns the decisions to execute.
      *
-     * @param wall the wall-clock time, which determines what is due
+     * @param wall the wall-clock time, which determines which runs are due
      */
     public List<JobDecision> decide(JobSnapshot snapshot, long nowNanos, Instant wall) {
         Set<String> due = agenda.take(snapshot, jobs, nowNanos, wall);
@@ -227,24 +243,36 @@ public final class ScheduleRules {
         return deadline;
     }
 
-    /** Returns whether a job waits for a run on another node or for a quorum. Then every change of the available nodes matters. */
+    /**
+     * Returns true if a job is waiting for a run on another node or for a quorum. The rules must then be evaluated
+     * after every change of the available nodes.
+     */
     public boolean isWaitingForOthers() {
         return isWaitingForOthers;
     }
 
-    /** Returns whether all jobs are removed, nothing runs on this node, and the end of every run has been recorded. */
+    /**
+     * Returns true if all jobs have been removed, no run is in progress on this node, and the outcome of every run has
+     * been recorded.
+     */
     public boolean isDone() {
         return jobs.isEmpty();
     }
 
-    /** Returns the leases of the runs that have not ended, if the long lease of the node or a debugger has lengthened them. */
+    /**
+     * Returns the normal, shorter leases for unfinished runs whose leases were lengthened by the node's long lease or
+     * for a debugger.
+     */
     public List<ShorterLease> leftBehind() {
         return jobs.values().stream()
                 .flatMap(job -> job.localRun.flatMap(run -> run.leftBehind(leadershipTiming.fixed())).stream())
                 .toList();
     }
 
-    /** Returns when a run that is being interrupted was last renewed, if its lease has expired. */
+    /**
+     * Returns when the last confirmed renewal of a run's lease was sent, if that lease has expired. Called when the run
+     * is interrupted.
+     */
     public OptionalLong expiredSince(String name, long nowNanos) {
         return localRun(name).map(run -> run.lease.expiredSince(nowNanos)).orElseGet(OptionalLong::empty);
     }
@@ -261,7 +289,7 @@ public final class ScheduleRules {
         if (job != null) {
             try {
                 decide(job, entry, snapshot, nowNanos, wall);
-            } catch (RuntimeException e) { // the schedule or the stored due time may be beyond the calendar
+            } catch (RuntimeException e) { // the schedule or the stored due time may be out of range
                 job.notBeforeNanos = Optional.of(nowNanos + BROKEN_RETRY_DELAY.toNanos());
                 agenda.addAt(name, job.notBeforeNanos.get());
                 decisions.add(new JobDecision.BrokenJob(name, e));
@@ -318,7 +346,9 @@ public final class ScheduleRules {
         if (job.localRun.isPresent()) {
             follow(job, job.localRun.get(), entry, nowNanos);
         } else if (!job.isRegistered) {
-            if (job.claim.isEmpty() || !isWriting(job, entry, nowNanos)) { // a claim that succeeds is handed on
+            // Keep a removed job while its claim is pending, so that a successful claim can be handed over to another
+            // node.
+            if (job.claim.isEmpty() || !isWriting(job, entry, nowNanos)) {
                 jobs.remove(job.name);
             }
         } else if (entry.lease().isEmpty()
@@ -337,7 +367,10 @@ public final class ScheduleRules {
                         claim -> new LocalRun(job, run, each.number(), claim.timing(), claim.sentNanos())));
     }
 
-    /** Returns whether this process has recorded this run as its own and has not started it. Each attempt runs at most once. */
+    /**
+     * Returns true if this process has claimed the run but has not started it. A run that was already started is
+     * excluded, because each attempt runs at most once.
+     */
     private boolean isClaimedOnly(ScheduledJob job, ScheduledRun run, JobSnapshot snapshot) {
         return job.claim.isPresent()
                 && run.ended().isEmpty()
@@ -346,8 +379,9 @@ public final class ScheduleRules {
     }
 
     /**
-     * A run whose lease has expired counts as in progress until {@link AbandonedRuns} has recorded that; a run of an earlier version, until
-     * its node has been away for as long as a lease would last.
+     * Returns true if the job must wait for a run that is recorded as in progress but has no lease. A run whose lease
+     * has expired blocks the job until {@link AbandonedRuns} has recorded the loss. A run of an older AWA version never
+     * has a lease, and blocks the job until its node has been unavailable for the duration of a lease.
      */
     private boolean awaitsRunWithoutLease(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, long nowNanos) {
         Optional<ScheduledRun> running = entry.run().filter(run -> run.state() == RunState.RUNNING);
@@ -383,7 +417,7 @@ public final class ScheduleRules {
         boolean hasLease =
                 entry.lease().filter(each -> each.number() == local.token).isPresent();
         Optional<ScheduledRun> own = entry.run().filter(local.run()::isSameAs);
-        // An earlier version replaces the record of a run despite its lease.
+        // A node with an older AWA version may replace the run record even though the lease exists.
         if (!hasLease || (entry.run().isPresent() && own.isEmpty())) {
             local.lose();
         }
@@ -405,7 +439,10 @@ public final class ScheduleRules {
         }
     }
 
-    /** A lease that still exists is renewed after an interruption, too, so that other nodes wait for a task that is slow to stop. */
+    /**
+     * Starts or interrupts a run when that is due, and renews its lease. An existing lease is renewed even after an
+     * interruption, so that other nodes wait for a task that is slow to stop.
+     */
     private void keep(ScheduledJob job, LocalRun local, boolean hasLease, long nowNanos) {
         if (local.hasBegun() || !job.isRegistered || queue.mayBegin()) {
             local.decide(nowNanos).ifPresent(decisions::add);
@@ -445,7 +482,7 @@ public final class ScheduleRules {
     private Optional<NextRun> next(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, Instant wall) {
         DueTimes times = job.definition.times();
         boolean catchesUp = job.definition.stored().catchesUp() || queue.contains(job.name);
-        // A due time whose run lost its lease before it began is still due.
+        // If a run lost its lease before it started, its due time is still due.
         Instant done = entry.run()
                 .filter(run ->
                         isClaimedOnly(job, run, snapshot) && run.attempt().number() == 1)
@@ -457,7 +494,8 @@ public final class ScheduleRules {
 
     private void claim(
             ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, long nowNanos, Instant wall) {
-        // The due time of a request can lie ahead of this clock, and then its start moves with the clock.
+        // A requested run whose due time is ahead of this clock gets no claim delay. Its start time moves with the
+        // clock, so the delay would not elapse.
         boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
         job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
         Instant turn = hasTurn
@@ -499,7 +537,10 @@ public final class ScheduleRules {
         }
     }
 
-    /** Many jobs have shorter histories, so that these do not displace other records. */
+    /**
+     * Returns how many earlier runs a run record keeps. The history is shorter when there are many jobs, so that
+     * histories do not crowd out other records.
+     */
     private static int historySize(JobSnapshot snapshot) {
         return Math.min(
                 RunHistory.MAX_RUNS - 1,
@@ -507,18 +548,18 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns the jobs for which available nodes have different schedules, with a description. Each of these nodes runs the job at its own
-     * due times.
+     * Returns a description of the conflict for each job whose schedule differs between online nodes. Each of these
+     * nodes runs the job at its own due times.
      */
     public Map<String, String> conflicts() {
         return conflicts.byJob();
     }
 
-    /** Returns the number of a new write that replaces this revision. */
+    /** Registers a write that replaces this revision of the run record, and returns the write's number. */
     private long beginWrite(ScheduledJob job, long revision, long nowNanos) {
         job.writtenOver = Optional.of(revision);
         job.notBeforeNanos = Optional.of(nowNanos + RETRY_DELAY.toNanos());
-        // Successful or unknown, the record decides.
+        // Ignore the outcome: whether it is successful or unknown, the record shows whether the write was applied.
         return runWrites.add(job.name, nowNanos, outcome -> job.writtenOver = Optional.empty());
     }
 }

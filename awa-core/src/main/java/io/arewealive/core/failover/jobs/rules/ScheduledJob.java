@@ -13,31 +13,37 @@ final class ScheduledJob {
     final String name;
     Definition definition;
     boolean isRegistered = true;
-    /** The revision that this node's last write replaces, until its outcome or a newer revision is known. */
+    /**
+     * The revision of the run record that this node's last write replaces. The write counts as pending until its
+     * outcome or a newer revision is known.
+     */
     Optional<Long> writtenOver = Optional.empty();
 
     Optional<Long> notBeforeNanos = Optional.empty();
-    /** Present from a claim until a run begins on this node. */
+    /** Present from when this node sends a claim until the run starts. */
     Optional<Claim> claim = Optional.empty();
 
     Optional<LocalRun> localRun = Optional.empty();
     Optional<ScheduledRun> lastLocalRun = Optional.empty();
     boolean isAnnounced;
 
-    /** How many jobs were evaluated together when this one became due; 0 until then. */
+    /** The number of jobs that were evaluated together when this job became due; 0 while the job is not due. */
     int simultaneous;
 
     /** When to interrupt the run of a job that was removed from this node. */
     OptionalLong stopNanos = OptionalLong.empty();
 
     private Instant lastSeenDue = Instant.MIN;
-    /** Since when the node of a run without a lease has not been online. */
+    /** Since when the node of an unleased run in progress has not been online. */
     Optional<Long> absentSinceNanos = Optional.empty();
 
-    /** See {@link ScheduleRules#enter}. */
+    /** The registration of a job; see {@link ScheduleRules#enter}. */
     record Definition(DueTimes times, JobOptions options, JobDefinition stored, Instant since) {}
 
-    /** The earliest time and the shortest lease of all claims that would replace one revision. Any of them may be the one that succeeds. */
+    /**
+     * Summarizes all claims that were sent for one revision of the run record. It holds the earliest send time and the
+     * shortest lease, because any of these claims may be the one that succeeds.
+     */
     record Claim(long revision, long sentNanos, RunTiming timing) {}
 
     ScheduledJob(String name, Definition definition) {
@@ -51,19 +57,22 @@ final class ScheduledJob {
         claim = Optional.of(isShorter ? new Claim(revision, first.sentNanos(), timing) : first);
     }
 
-    /** Remembers a run, in case its record is deleted. That of a wrong clock does not count. */
+    /**
+     * Remembers the due time of a run, in case the run record is deleted. A due time that is a minute or more in the
+     * future is ignored, because it comes from a wrong clock.
+     */
     void observed(ScheduledRun run, Instant now) {
         if (run.due().isBefore(now.plus(Duration.ofMinutes(1)))) {
             lastSeenDue = run.due();
         }
     }
 
-    /** Returns from when due times count if the records do not tell. */
+    /** Returns the time from which due times count if the records provide no such time. */
     Instant since() {
         return JobEntry.later(definition.since(), lastSeenDue);
     }
 
-    /** Removes the job from this node. A second call does not extend the time of its run. */
+    /** Removes the job from this node. A second call does not extend the stop timeout of its run. */
     void withdraw(Optional<Duration> stopTimeout, long nowNanos) {
         isRegistered = false;
         if (stopNanos.isEmpty() && stopTimeout.isPresent()) {

@@ -16,16 +16,17 @@ import java.util.OptionalLong;
  *
  * @param schedule the schedule as text, for operators
  * @param due when the run was due
- * @param node the id of the node that ran it
+ * @param node the id of the node that executed the run
  * @param name the name of that node at that time
  * @param start the incarnation of that node
  * @param state whether the run is in progress, or its outcome
  * @param began when the run started
- * @param ended when the run ended
- * @param message what went wrong
- * @param isLeased whether the run began with a {@link RunLease}; those of earlier versions have none
- * @param earlier the runs before this one
- * @param failingSince when the first run began that has failed for good or has hung, unless one has succeeded since
+ * @param ended when the run finished
+ * @param message the failure message
+ * @param isLeased whether the run started with a {@link RunLease}; runs of older AWA versions have no lease
+ * @param earlier the runs before this run
+ * @param failingSince the start time of the first run since the last success that hung or failed with no retry left;
+ *     empty if there is no such run
  */
 public record ScheduledRun(
         String schedule,
@@ -42,7 +43,7 @@ public record ScheduledRun(
         RunHistory earlier,
         Optional<Instant> failingSince) {
 
-    /** Returns whether both describe the same run, in whatever state. */
+    /** Returns true if both objects describe the same attempt of the same run, regardless of its state. */
     boolean isSameAs(ScheduledRun other) {
         return isOf(other.node, other.start) && due.equals(other.due) && attempt.number() == other.attempt.number();
     }
@@ -51,7 +52,7 @@ public record ScheduledRun(
         return node.equals(other) && start == otherStart;
     }
 
-    /** Returns a copy with an unknown outcome, for a process that ended before it reported one. */
+    /** Returns a copy with an unknown outcome, for a run whose process was lost before it reported an outcome. */
     ScheduledRun lost() {
         return new ScheduledRun(
                 schedule,
@@ -109,14 +110,17 @@ public record ScheduledRun(
                 failingSince);
     }
 
-    /** Returns the beginning of a message. */
+    /**
+     * Truncates a text to the given length without splitting a surrogate pair, and appends an ellipsis if anything was
+     * cut.
+     */
     public static String shortened(String text, int length) {
         return text.length() <= length
                 ? text
                 : text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length) + "…";
     }
 
-    /** Returns the runs of the job up to this one. */
+    /** Returns the job's run history, including this run. */
     public RunHistory history(String job) {
         OptionalLong millis = ended.stream()
                 .mapToLong(end -> Math.max(0, Duration.between(began, end).toMillis()))
@@ -124,7 +128,7 @@ public record ScheduledRun(
         return earlier.with(new RunStatus(job, due, attempt.number(), name, state, began, millis, message));
     }
 
-    /** Returns what went wrong, for operators. */
+    /** Returns a description for operators if the run failed or its outcome is unknown. */
     Optional<String> problem() {
         String repetition = attempt.repeatAt().isPresent() ? "; attempt " + (attempt.number() + 1) + " follows" : "";
         return switch (state) {

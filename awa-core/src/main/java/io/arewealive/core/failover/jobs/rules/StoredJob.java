@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A job as stored in the cluster. Its runs have another record, which earlier versions overwrite.
+ * The job record, as stored in the cluster. The last run is in a separate record, which older AWA versions overwrite.
  *
- * @param since from when its due times count; present until it has run by this schedule
- * @param nodes the nodes that have it; the definition is that of the last one
+ * @param since the time from which due times count; present until the job has run on this schedule
+ * @param nodes the nodes that have registered the job; the definition comes from the last node in the list
  * @param requested the due time of a run that an operator has requested
- * @param alert what nodes of earlier versions have announced; only kept, so that they do not repeat it
+ * @param alert the alert that nodes with older AWA versions have announced; preserved only so that they do not repeat
+ *     it
  */
 public record StoredJob(
         JobDefinition definition,
@@ -26,7 +27,7 @@ public record StoredJob(
         nodes = List.copyOf(nodes);
     }
 
-    /** Returns a job that no node has. */
+    /** Returns a job that no node has registered. */
     public static StoredJob of(JobDefinition definition) {
         return new StoredJob(definition, Optional.empty(), List.of(), false, Optional.empty(), "");
     }
@@ -47,7 +48,10 @@ public record StoredJob(
         return new StoredJob(definition, since, nodes, isPaused, due, alert);
     }
 
-    /** Returns the job without the times that this run settles. They would run again if the record of the run were deleted. */
+    /**
+     * Returns a copy in which {@code since} and {@code requested} are cleared if the given run satisfies them.
+     * Otherwise these due times would run again if the run record were deleted.
+     */
     public StoredJob after(ScheduledRun run) {
         return withDefinition(definition, since.filter(time -> !DueTimes.isSame(run.schedule(), definition.schedule())))
                 .withRequest(requested.filter(time -> time.isAfter(run.due())));

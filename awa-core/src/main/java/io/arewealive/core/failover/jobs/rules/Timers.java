@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * At most one time for each job.
+ * A set of timers, with at most one timer for each job.
  *
- * @param <T> the times of one clock
+ * @param <T> the type of the time values, which all come from one clock
  */
 final class Timers<T extends Comparable<T>> {
 
     private final Map<String, T> byJob = new HashMap<>();
     private final TreeMap<T, Set<String>> byTime = new TreeMap<>();
 
-    /** Sets the time of a job, unless it has an earlier one. */
+    /** Sets a job's timer, unless the timer is already set to an earlier time. */
     void set(String job, T time) {
         T before = byJob.get(job);
         if (before == null || time.compareTo(before) < 0) {
@@ -46,7 +46,7 @@ final class Timers<T extends Comparable<T>> {
         return byTime.firstEntry().getValue().iterator().next();
     }
 
-    /** Removes the job with the earliest time. */
+    /** Removes and returns the job with the earliest time. */
     String takeFirst() {
         String job = firstJob();
         cancel(job);
@@ -57,7 +57,7 @@ final class Timers<T extends Comparable<T>> {
         return byJob.isEmpty();
     }
 
-    /** Adds the jobs whose time has come to a set. */
+    /** Adds the jobs whose timers have expired to the given set. */
     void addDue(T now, Set<String> jobs) {
         byTime.headMap(now, true).values().forEach(jobs::addAll);
     }

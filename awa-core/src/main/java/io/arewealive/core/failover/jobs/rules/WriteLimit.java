@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Limits the pending writes of one kind to as many as the cluster confirms promptly. A claim that is confirmed late has used up its lease, so an
- * overloaded cluster would record runs and begin none. Further jobs wait.
+ * Limits the pending writes of one kind to the number that the cluster confirms promptly; further jobs wait. A claim
+ * that is confirmed late has already used up its lease, so without this limit an overloaded cluster would record runs
+ * but start none.
  */
 final class WriteLimit {
 
@@ -21,7 +22,7 @@ final class WriteLimit {
     private final PendingWrites writes;
     private final Timers<Long> waiting = new Timers<>();
 
-    /** When the writes were sent that have been answered since the last evaluation. */
+    /** The send times of the writes that were answered since the last evaluation. */
     private final List<Long> answered = new ArrayList<>();
 
     private int limit = MAX / 2;
@@ -32,9 +33,10 @@ final class WriteLimit {
     }
 
     /**
-     * Returns whether a job may write now. Otherwise {@link #resume} names it later.
+     * Returns true if a job may write now. Otherwise the job is queued, and {@link #resume} evaluates it later.
      *
-     * @param rank the lowest is resumed first. It should differ between nodes, whose writes for the same job would conflict
+     * @param rank the job's position in the queue, lowest first. The rank should differ between nodes, because their
+     *     writes for the same job would conflict
      */
     boolean admits(String job, long rank) {
         if (!hasRoom()) {
@@ -47,7 +49,7 @@ final class WriteLimit {
         return pending < limit;
     }
 
-    /** Returns the number of a new write, which counts until its outcome. */
+    /** Registers a write and returns its number. The write counts toward the limit until its outcome arrives. */
     long add(String job, long nowNanos, Consumer<Outcome> handler) {
         pending++;
         return writes.add(job, handler.andThen(outcome -> {
@@ -61,7 +63,9 @@ final class WriteLimit {
         return admits(job, RendezvousHash.of(job.hashCode(), self));
     }
 
-    /** Adapts the limit, and evaluates waiting jobs for as long as they may write. */
+    /**
+     * Adjusts the limit to the latency of the answered writes, and evaluates waiting jobs until the limit is reached.
+     */
     void resume(Consumer<String> evaluate, long nowNanos) {
         for (long sentNanos : answered) {
             if (nowNanos - sentNanos > PROMPT_NANOS) {

@@ -1,4 +1,7 @@
-/** When and where scheduled jobs run, and what state they are in. Uses no I/O, clock or thread. */
+/**
+ * The rules that decide when and where scheduled jobs run, and what state they are in. They use no I/O, clock or
+ * thread.
+ */
 @NullMarked
 package io.arewealive.core.failover.jobs.rules;
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Keeps the records of this node's candidacies up to date. */
+/** Keeps this node's candidate records up to date. */
 final class Candidacies {
 
     private static final int MAX_PER_WRITE = 200;
@@ -20,7 +20,10 @@ final class Candidacies {
         this.writes = writes;
     }
 
-    /** Creates, updates or deletes a record. The write may wait for {@link #flush}. */
+    /**
+     * Creates, updates or deletes a candidate record if it is out of date. The write may be deferred until
+     * {@link #flush}.
+     */
     void update(
             LocalCandidate candidate,
             TaskFailures failures,
@@ -56,7 +59,7 @@ final class Candidacies {
         }
     }
 
-    /** The write for these leaderships has an outcome. */
+    /** Reports that the write for these leaderships has an outcome, so that their records may be written again. */
     void written(Set<String> names) {
         names.forEach(writing::remove);
     }
@@ -78,7 +81,7 @@ final class Candidacies {
         }
     }
 
-    /** Returns whether there is no record, and none is being written. */
+    /** Returns true if the candidate has no record, and no write for it is pending. */
     boolean isWithdrawn(LocalCandidate candidate, ClusterSnapshot snapshot) {
         return findRecord(candidate, snapshot).isEmpty() && !writing.contains(candidate.name());
     }

@@ -9,13 +9,15 @@ import java.util.List;
  * @param node the id of the node
  * @param name the name of the node when it became a candidate
  * @param priority candidates with a higher priority are preferred
- * @param hasWork whether a task or a driver on the node needs the leadership, as opposed to a program that only listens or polls. While
- *     such a candidate is online, others are not elected
- * @param group the balancing group that the node states for the leadership; empty for none
- * @param failure how its task has recently failed on the node; empty if it has not
- * @param formerFailure a failure that no longer affects elections, but is still shown; empty if there is none
- * @param isFailureSettled whether the task has had time to fail again since the shown failure, and has not done so on this node
- * @param hooks the names of the hooks that start something when the node becomes the leader. They do not affect elections
+ * @param hasWork whether a task or a driver on the node needs the leadership, as opposed to a program that only listens
+ *     or polls. While such a candidate is online, candidates without work are not elected
+ * @param group the balancing group that the node has set for the leadership; empty for none
+ * @param failure a description of the task's recent failure on the node; empty if there is none
+ * @param formerFailure an older failure that is still shown but does not affect elections; empty if there is none
+ * @param isFailureSettled whether the task has had time to fail again since the shown failure, and has not done so on
+ *     this node
+ * @param hooks the names of the hooks that start something when the node becomes the leader. They do not affect
+ *     elections
  */
 public record Candidate(
         NodeId node,
@@ -45,7 +47,7 @@ public record Candidate(
         this(node, name, priority, hasWork, group, failure, formerFailure, false, List.of());
     }
 
-    /** Returns whether its task has recently failed on the node. */
+    /** Returns true if the leader task has recently failed on the node. */
     public boolean hasFailed() {
         return !failure.isEmpty();
     }

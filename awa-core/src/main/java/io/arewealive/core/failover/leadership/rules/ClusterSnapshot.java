@@ -49,7 +49,7 @@ public record ClusterSnapshot(
             candidates = List.copyOf(candidates);
         }
 
-        /** Returns the balancing group; that of the first candidate that states one. */
+        /** Returns the balancing group of the first candidate that has one. */
         Optional<String> group() {
             for (Candidate each : candidates) {
                 if (!each.group().isEmpty()) {
@@ -75,33 +75,33 @@ public record ClusterSnapshot(
     /**
      * A previous holder.
      *
-     * @param end how it lost the leadership
-     * @param reason the same for operators, in a few words
+     * @param end how the holder lost the leadership
+     * @param reason a short description of that loss for operators
      */
     public record PreviousHolder(NodeId node, String name, LeadershipEnd end, String reason) {
-        /** Describes a holder by the usual words for its end. */
+        /** Creates a previous holder with the standard reason text for the given kind of loss. */
         public PreviousHolder(LeaderRecord holder, LeadershipEnd end) {
             this(holder.node(), holder.name(), end, end.text());
         }
 
-        /** Returns the holder as a previous one whose process has ended. */
+        /** Returns the given holder as a previous holder whose process has exited. */
         public static PreviousHolder ended(HeldLease held) {
             return new PreviousHolder(held.holder(), LeadershipEnd.PROCESS_ENDED);
         }
     }
 
     /**
-     * A node as observed by this one.
+     * A node as this node observes it.
      *
-     * @param online whether it is online, so that it can take over immediately
-     * @param isLogLeader whether it is the leader of the replicated log, so that its loss also costs an election there
-     * @param inMaintenance whether it is in maintenance mode
-     * @param hasDiskProblem whether it is online, but cannot write its log
+     * @param online whether the node is online, so that it can take over immediately
+     * @param isLogLeader whether the node is the Raft leader, so that losing it would also require a Raft election
+     * @param inMaintenance whether the node is in maintenance mode
+     * @param hasDiskProblem whether the node is online, but cannot write its log
      */
     public record ObservedNode(
             String name, boolean online, boolean isLogLeader, boolean inMaintenance, boolean hasDiskProblem) {}
 
-    /** Returns a copy in which these leaderships are vacant because the processes of their holders have ended. */
+    /** Returns a copy in which the given leaderships are vacant because their holders' processes have exited. */
     ClusterSnapshot without(Set<String> vacant) {
         if (vacant.isEmpty()) {
             return this;

@@ -5,20 +5,24 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The leader tasks that have failed on this node so recently that they may fail again. A failure counts as settled when its successor, here or on
- * another node, has had time to show that it works.
+ * The leader tasks that have failed on this node so recently that they may fail again. A failure counts as settled when
+ * the task's next run, on this or another node, has had time to show that it works.
  */
 final class FailingTasks {
 
     private static final Duration MIN_PROOF = Duration.ofMinutes(1);
 
-    /** {@link TaskFailures} shows a failure for this time. A failure after a run of this length is a single event, not part of a series. */
+    /**
+     * A failure after a run of at least this length counts as an isolated event, not as part of a series.
+     * {@link TaskFailures} shows a failure for the same duration.
+     */
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
     private final Map<String, Long> settledAtNanos = new HashMap<>();
 
     /**
-     * Records a failure. The next run must last half as long again as the failed run, so a task that fails every few minutes never settles.
+     * Records a failure. For the failure to settle, the next run must last 1.5 times as long as the failed run, and at
+     * least a minute. A task that fails every few minutes therefore never settles.
      *
      * @param pause the backoff before this node competes again
      */

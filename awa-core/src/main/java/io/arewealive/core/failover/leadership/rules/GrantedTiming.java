@@ -7,17 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The timing on which the holder of one lease may rely while {@code awa.lease} changes. It is never longer than the lease in the store, whichever
- * pending write is applied.
+ * The timing on which the holder of one lease may rely while {@code awa.lease} changes. This timing is never longer
+ * than the lease in the store, whichever pending write is applied.
  *
- * <p>From 2 s to 15 s, the holder first changes the lease, and relies on 15 s when that is confirmed. From 15 s to 2 s, it relies on 2 s for further
- * renewals at once, and changes the lease when the time of the former ones is over.
+ * <p>For a change from 2 s to 15 s, the holder first changes the lease in the store, and relies on 15 s once that
+ * change is confirmed. For a change from 15 s to 2 s, the holder immediately relies on only 2 s for further renewals,
+ * and changes the lease in the store once the tenure of the earlier renewals has elapsed.
  */
 final class GrantedTiming {
 
     private LeaseTiming reliedOn;
 
-    /** Empty while it is uncertain. */
+    /** The timing of the lease in the store; empty while it is uncertain. */
     private Optional<LeaseTiming> stored = Optional.empty();
 
     private final Set<LeaseTiming> claims = new HashSet<>();
@@ -40,14 +41,22 @@ final class GrantedTiming {
         lastChange = 0;
     }
 
-    /** The lease was found in the record, so it may be that of any earlier claim. */
+    /**
+     * Assumes the shortest timing of all earlier claims. Called when the lease was found in the holder record, because
+     * it may then come from any of these claims.
+     */
     void found() {
         reliedOn = claims.stream().min(Comparator.comparing(LeaseTiming::lease)).orElse(reliedOn);
         stored = claims.size() == 1 ? Optional.of(reliedOn) : Optional.empty();
         lastChange = 0;
     }
 
-    /** @param untilNanos until when the holder already relies on the lease */
+    /**
+     * Moves toward the wanted timing. A shorter timing applies immediately, and a longer timing only once the store has
+     * it.
+     *
+     * @param untilNanos until when the holder already relies on the lease
+     */
     void follow(LeaseTiming wanted, long untilNanos) {
         if (wanted.lease().compareTo(reliedOn.lease()) < 0) {
             reliedOn = wanted;

@@ -21,12 +21,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Distributes the leaderships of each balancing group evenly, with as few moves as possible. Every node computes the plan itself. It only decides
- * who claims first and who hands over, so nodes that disagree cause a further move at worst.
+ * Distributes the leaderships of each balancing group evenly, with as few moves as possible. Every node computes the
+ * plan itself. The plan only decides which node claims first and which leader hands over, so a disagreement between
+ * nodes causes an extra move at worst.
  */
 final class GroupPlan {
 
-    /** A failed task has raised the count of another node, too. With this weight, the node on which it failed gets no healthy task in exchange. */
+    /**
+     * How much a failed task adds to the load of the node on which it failed. The task has also raised the count of the
+     * node that took it over, so a weight of 2 is needed to keep the failing node from getting a healthy task in
+     * exchange.
+     */
     private static final int FAILURE_WEIGHT = 2;
 
     private final ClusterSnapshot snapshot;
@@ -40,7 +45,12 @@ final class GroupPlan {
     /** A leadership that has a leader, and the other nodes that could take it. */
     private record Held(String name, long token, List<NodeId> alternatives) {}
 
-    /** @param own the leaderships that this node takes (true) or gives up (false), which the records may not show yet */
+    /**
+     * Computes the plan.
+     *
+     * @param own the leaderships that this node is taking (true) or giving up (false), which the records may not show
+     *     yet
+     */
     GroupPlan(ClusterSnapshot snapshot, Map<String, Boolean> own) {
         this.snapshot = snapshot;
         this.own = own;
@@ -82,7 +92,10 @@ final class GroupPlan {
         return Optional.empty();
     }
 
-    /** Returns the candidates that no other rule of the election puts behind another one. */
+    /**
+     * Returns the candidates that rank highest under the other election rules (maintenance, work and priority) and have
+     * set a group, without the excluded node.
+     */
     private List<NodeId> eligible(List<Candidate> candidates, Optional<NodeId> except) {
         boolean needsWork = LeaderPlacement.someoneHasWork(candidates, snapshot);
         List<NodeId> nodes = new ArrayList<>();
@@ -104,7 +117,10 @@ final class GroupPlan {
         return nodes;
     }
 
-    /** Returns the candidates on which the task has failed. If it has failed on all, that says nothing about any of them. */
+    /**
+     * Returns the candidates on which the task has failed. Returns none if no healthy candidate with work is online,
+     * because a task that fails everywhere says nothing about any one node.
+     */
     private List<NodeId> failing(List<Candidate> candidates) {
         List<NodeId> failing = new ArrayList<>();
         boolean hasAlternative = false;
@@ -124,7 +140,7 @@ final class GroupPlan {
         private final Map<NodeId, Integer> counts = new HashMap<>();
         private final Map<NodeId, Queue<Held>> held = new TreeMap<>();
 
-        /** The leaderships without a leader, by the nodes that could take them. */
+        /** The vacant leaderships, grouped by the nodes that could take them. */
         private final Map<List<NodeId>, List<String>> vacant = new LinkedHashMap<>();
 
         private final Comparator<NodeId> byCount =
@@ -154,7 +170,8 @@ final class GroupPlan {
             if (leader.isEmpty()) {
                 vacant.computeIfAbsent(others, unused -> new ArrayList<>()).add(name);
             } else {
-                // The oldest moves first, so a task does not return to a node on which it has just failed.
+                // Move the longest-held leadership first, so that a task does not return to a node on which it has just
+                // failed.
                 held.computeIfAbsent(leader.get(), unused -> new PriorityQueue<>(Comparator.comparingLong(Held::token)))
                         .add(new Held(name, state.held().map(HeldLease::lease).orElse(Long.MAX_VALUE), others));
             }
@@ -169,7 +186,10 @@ final class GroupPlan {
             }
         }
 
-        /** Each node gets consecutive names, so the plan for the rest stays the same in whatever order the claims arrive. */
+        /**
+         * Assigns vacant leaderships to the least loaded nodes. Each node gets consecutive names, so that the plan for
+         * the remaining leaderships stays the same in whatever order the claims arrive.
+         */
         private void assign(List<String> names, List<NodeId> nodes) {
             List<NodeId> takers = new ArrayList<>();
             while (takers.size() < names.size()) {
@@ -197,7 +217,10 @@ final class GroupPlan {
             }
         }
 
-        /** Returns the count that decides whether a node gets more. */
+        /**
+         * Returns the node's leadership count plus its weighted failures. The load decides whether a node gets another
+         * leadership.
+         */
         private int load(NodeId node) {
             return count(node) + FAILURE_WEIGHT * failures.getOrDefault(node, 0);
         }

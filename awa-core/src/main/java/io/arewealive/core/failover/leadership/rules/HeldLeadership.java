@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One tenure of a leadership on this node, from the wait for it to its release. It passes the stages in their order, except that a failed claim
- * returns to {@code WAITING}, a lease that is found in the record needs no claim, and work that never began needs no stop.
+ * The state of one leadership on this node, from waiting for a tenure to releasing it. The stages follow each other in
+ * order, with three exceptions: a failed claim returns to {@code WAITING}, a lease that is found in the holder record
+ * needs no claim, and work that never started needs no stop.
  */
 final class HeldLeadership {
     /** The phase of this node's participation. */
@@ -22,13 +23,13 @@ final class HeldLeadership {
         CLAIMING,
         /** This node holds the lease. */
         HOLDING,
-        /** The leadership has ended, and work on this node is being stopped. */
+        /** The tenure is over, and the work on this node is being stopped. */
         STOPPING,
-        /** Work on this node is stopped, and the lease may still exist. */
+        /** The work on this node has stopped, but the lease may still exist. */
         RELEASING
     }
 
-    /** Whether the application has asked to end the tenure. */
+    /** Whether and why the application has asked to give up the leadership. */
     enum Resignation {
         NONE,
         REQUESTED,
@@ -39,7 +40,7 @@ final class HeldLeadership {
     private static final long STOP_OVERDUE_NANOS = Duration.ofMinutes(1).toNanos();
     private static final long FOREIGN_RENEWAL_NANOS = Duration.ofHours(1).toNanos();
 
-    /** The latest claim, and the options of the candidate that its lease was requested for. */
+    /** The latest claim, with the candidate options for which its lease was requested. */
     private record Claim(long number, long sentNanos, long externalStopNanos, boolean freezes) {}
 
     final String name;
@@ -53,10 +54,12 @@ final class HeldLeadership {
     private RenewedLease lease;
     private Optional<LeaderRecord> holder = Optional.empty();
 
-    /** Until when the application has been allowed to lead; empty before the first permission. */
+    /** The end of the tenure that was last announced to the application; empty before the first announcement. */
     private OptionalLong announcedUntilNanos = OptionalLong.empty();
 
-    /** Whether the record has been observed. From then on its absence means that the lease has ended. */
+    /**
+     * Whether this tenure's holder record has been seen. From then on, a missing record means that the lease is gone.
+     */
     private boolean isObserved;
 
     private Optional<String> unreportedReason = Optional.empty();
@@ -66,7 +69,7 @@ final class HeldLeadership {
     private long stoppingSinceNanos;
     private long keptUntilNanos;
 
-    /** When a release, or a renewal for another node, was last sent. */
+    /** When this node last sent a release, or a renewal on behalf of another node. */
     private long lastWriteNanos;
 
     HeldLeadership(String name, LeaseTiming timing) {
@@ -96,12 +99,17 @@ final class HeldLeadership {
         return granted.timing().renewal().toNanos();
     }
 
-    /** A closing node has little time, whichever lease it holds. */
+    /**
+     * Returns the interval between release attempts. It ignores a long lease, because a closing node has little time.
+     */
     private long releaseIntervalNanos() {
         return granted.timing().fixed().renewal().toNanos();
     }
 
-    /** Returns the timing for this leadership. */
+    /**
+     * Returns the timing for this leadership: the node's timing, without the long lease if the candidate has a fixed
+     * lease.
+     */
     LeaseTiming select(LeaseTiming ofNode) {
         return candidate.hasFixedLease() ? ofNode.fixed() : ofNode;
     }
@@ -124,7 +132,10 @@ final class HeldLeadership {
         return claim.freezes();
     }
 
-    /** Returns whether the lease was claimed with options that no longer suffice. */
+    /**
+     * Returns true if the candidate's external stop time has grown, or its freeze option has changed, since the lease
+     * was claimed.
+     */
     boolean isOutgrown() {
         return candidate.externalStopNanos() > claim.externalStopNanos() || candidate.freezes() != claim.freezes();
     }
@@ -138,7 +149,7 @@ final class HeldLeadership {
         return held.isPresent() && held.get().lease() == token;
     }
 
-    /** Returns since when the leadership has been vacant. */
+    /** Records that the leadership is vacant, and returns when this node first saw the vacancy. */
     long seenVacant(long nowNanos) {
         vacantSince = OptionalLong.of(vacantSince.orElse(nowNanos));
         return vacantSince.getAsLong();
@@ -158,8 +169,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns whether this node, while waiting, must renew the lease of a frozen leadership for its holder, and records that if so. The holder cannot
-     * renew it without a quorum, and must not lose it to another node because of that.
+     * Returns true, and records the attempt, if this waiting node must now renew a frozen leadership's lease on behalf
+     * of its holder. The holder cannot renew the lease without a quorum, and must not lose it to another node for that
+     * reason.
      */
     boolean takeForeignRenewal(long nowNanos) {
         return candidate.freezes() && takeWrite(FOREIGN_RENEWAL_NANOS, nowNanos);
@@ -175,7 +187,10 @@ final class HeldLeadership {
         return claim.sentNanos();
     }
 
-    /** If a claim with another outcome was written after all, the record shows it. */
+    /**
+     * Handles the outcome of the latest claim. Any outcome other than success returns to {@code WAITING}; if the claim
+     * was applied after all, the holder record will show that.
+     */
     void claimAnswered(LeadershipDecision.Claim answered, Outcome outcome) {
         if (stage != Stage.CLAIMING || claim.number() != answered.number()) {
             return;
@@ -187,7 +202,10 @@ final class HeldLeadership {
         }
     }
 
-    /** The record names this node. The age of its lease is unknown, so only a renewal from now on lets it lead. */
+    /**
+     * Adopts a lease whose holder record names this node. The age of the lease is unknown, so this node leads only
+     * after a new renewal has been confirmed.
+     */
     void found(HeldLease held, long nowNanos) {
         granted.found();
         hold(held.holder(), held.lease(), new RenewedLease(nowNanos, margins()));
@@ -202,13 +220,19 @@ final class HeldLeadership {
         isObserved = false;
     }
 
-    /** Takes the current record, and returns whether that of this tenure has disappeared. */
+    /**
+     * Examines the current holder record, and returns true if this tenure's record was seen before and has now
+     * disappeared.
+     */
     boolean observeLoss(Optional<HeldLease> held) {
         isObserved |= isHeldBy(held);
         return isObserved && !isHeldBy(held);
     }
 
-    /** Returns the permission to lead if it is new, or lasts longer than the previous one. */
+    /**
+     * Returns the decision that lets this node lead, if the tenure is new or has been extended since the last such
+     * decision.
+     */
     Optional<LeadershipDecision.Lead> takePermission(long nowNanos) {
         OptionalLong until = OptionalLong.of(lease.untilNanos());
         if (!lease.isHeld(nowNanos) || until.equals(announcedUntilNanos)) {
@@ -223,7 +247,10 @@ final class HeldLeadership {
         lease.setMargins(margins());
     }
 
-    /** Returns since when another node has had the better right; empty if none has. */
+    /**
+     * Records whether another node should have this leadership, and returns since when that has been the case; empty if
+     * it is not.
+     */
     OptionalLong seenRival(boolean isBetter, long nowNanos) {
         betterSince = isBetter ? OptionalLong.of(betterSince.orElse(nowNanos)) : OptionalLong.empty();
         return betterSince;
@@ -240,7 +267,7 @@ final class HeldLeadership {
     /**
      * Ends the tenure.
      *
-     * @param keptNanos for how long the lease is renewed while the work stops
+     * @param keptNanos how long to keep renewing the lease while the work stops
      */
     void end(String reason, long keptNanos, long nowNanos) {
         stage = Stage.STOPPING;
@@ -252,14 +279,20 @@ final class HeldLeadership {
         }
     }
 
-    /** Keeps the lease for at least this time from the beginning of the stop, unless it has been given up already. */
+    /**
+     * Keeps renewing the lease for at least the given time from the beginning of the stop, unless the renewals have
+     * already stopped.
+     */
     void extendStop(Duration time, long nowNanos) {
         if (stage == Stage.STOPPING && isKept(nowNanos)) {
             keptUntilNanos = stoppingSinceNanos + Math.max(keptUntilNanos - stoppingSinceNanos, time.toNanos());
         }
     }
 
-    /** Returns whether the lease is renewed at this time. While work stops, that is so only after a handover, not after a loss. */
+    /**
+     * Returns true if the lease is being renewed at the given time. While the work is stopping, the lease is renewed
+     * only for a handover, not after a loss.
+     */
     boolean isKept(long nanos) {
         return stage == Stage.HOLDING || (stage == Stage.STOPPING && nanos - keptUntilNanos < 0);
     }
@@ -273,12 +306,15 @@ final class HeldLeadership {
         lastWriteNanos = nowNanos - releaseIntervalNanos();
     }
 
-    /** Returns whether to send a release now, and records that if so. */
+    /** Returns true, and records the attempt, if a release should be sent now. */
     boolean takeRelease(long nowNanos) {
         return takeWrite(releaseIntervalNanos(), nowNanos);
     }
 
-    /** Returns why the tenure has ended, once. If the write of that is refused, the next attempt releases the lease without a reason. */
+    /**
+     * Returns why the tenure has ended, on the first call only. If the write with the reason is refused, the next
+     * attempt therefore releases the lease without a reason.
+     */
     Optional<String> takeReason() {
         Optional<String> reason = unreportedReason;
         unreportedReason = Optional.empty();

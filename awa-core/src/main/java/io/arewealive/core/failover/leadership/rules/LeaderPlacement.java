@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The order in which candidates claim a vacant leadership. Every node computes it from the same records. Nodes with different views of the
- * network may compute different orders; then several claim the leadership at once, and the store accepts one.
+ * The order in which candidates claim a vacant leadership. Every node computes the order from the same records. Nodes
+ * with different views of the network may compute different orders; several nodes then claim the leadership at once,
+ * and the store accepts only one claim.
  */
 final class LeaderPlacement {
 
@@ -31,7 +32,11 @@ final class LeaderPlacement {
         this(name, snapshot, Optional.empty());
     }
 
-    /** @param planned the node to which the {@link GroupPlan} assigns the leadership */
+    /**
+     * Computes the order for one leadership.
+     *
+     * @param planned the node to which the {@link GroupPlan} assigns the leadership
+     */
     LeaderPlacement(String name, ClusterSnapshot snapshot, Optional<GroupPlan.Successor> planned) {
         this.planned = planned;
         this.name = name;
@@ -83,7 +88,7 @@ final class LeaderPlacement {
                 .plus(followsPlanned ? timing.headStart(planned.orElseThrow().groupSize()) : Duration.ZERO);
     }
 
-    /** Returns the number of candidates before this node. A node that is not in the order comes last. */
+    /** Returns the number of candidates ahead of the given node. A node that is not in the order comes last. */
     int turnOf(NodeId node) {
         for (int i = 0; i < order.size(); i++) {
             if (order.get(i).node().equals(node)) {
@@ -100,14 +105,18 @@ final class LeaderPlacement {
                 .findFirst();
     }
 
-    /** A stop supervisor releases the lease in the same way after a crash and after a failed renewal. A node that reports its disk has not crashed. */
+    /**
+     * Returns why the previous holder lost the leadership. A stop supervisor releases the lease in the same way after a
+     * crash and after a failed renewal, so both look like a process exit. A node that reports a disk problem has not
+     * crashed, so the disk is given as the reason.
+     */
     private String reasonOf(ClusterSnapshot.PreviousHolder previous) {
         ClusterSnapshot.ObservedNode node = snapshot.nodes().get(previous.node());
         boolean isDiskProblem = previous.end() == LeadershipEnd.PROCESS_ENDED && node != null && node.hasDiskProblem();
         return isDiskProblem ? "it cannot write its log" : previous.reason();
     }
 
-    /** Returns the reasons for electing this node, for operators. */
+    /** Returns the reasons for electing the given node, for operators. */
     List<String> why(NodeId node) {
         List<String> why = new ArrayList<>();
         before.ifPresent(earlier -> why.add(earlier.name() + " held it: " + reasonOf(earlier)));
@@ -157,7 +166,7 @@ final class LeaderPlacement {
         return neighbour(each.node()).filter(ObservedNode::isLogLeader).isPresent();
     }
 
-    /** Spreads leaderships over the nodes. */
+    /** Returns a hash-based rank that breaks ties, and so spreads leaderships over the nodes. */
     private long rank(Candidate each) {
         return ranks.computeIfAbsent(each.node(), node -> RendezvousHash.of(name, node));
     }

@@ -6,17 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The holder of a leadership, as stored in the cluster. The record is bound to a lease whose number is the fencing token.
+ * The holder of a leadership, as stored in the cluster. The record is bound to a lease whose number is the fencing
+ * token.
  *
  * @param node the id of the holder
  * @param name the name of the holder when it became the leader
- * @param start the incarnation of the holder. A later start of the same node recognizes by it that this process has ended
- * @param exitProofDigest the digest of the secret that proves the end of the process; empty if no guard watches it
- * @param since when it became the leader, by its own clock
+ * @param start the incarnation of the holder. After a restart, the node uses it to recognize that the holder's process
+ *     has exited
+ * @param exitProofDigest the digest of the secret that proves that the holder's process has exited; empty if there is
+ *     no guard process
+ * @param since when the holder became the leader, by its own clock
  * @param before the name of the previous leader, if known
  * @param why the reasons for electing this node rather than others
- * @param end why it releases the leadership; empty until then
- * @param isStopOverdue whether a handover has waited for the work of the holder for longer than usual
+ * @param end why the holder is releasing the leadership; empty until then
+ * @param isStopOverdue whether a handover has waited unusually long for the holder's work to stop
  */
 public record LeaderRecord(
         NodeId node,
@@ -33,7 +36,7 @@ public record LeaderRecord(
         why = List.copyOf(why);
     }
 
-    /** Creates the record of a holder for which no handover waits. */
+    /** Creates the record of a holder whose stop is not overdue. */
     public LeaderRecord(
             NodeId node,
             String name,

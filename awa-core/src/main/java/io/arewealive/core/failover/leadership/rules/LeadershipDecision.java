@@ -10,7 +10,7 @@ import java.util.SortedMap;
 /** An action that the rules request. Actions are executed in the order in which they are returned. */
 public sealed interface LeadershipDecision {
 
-    /** A write to the replicated store. Its outcome is reported to {@link LeadershipRules#written} . */
+    /** A write to the replicated store. Its outcome is reported to {@link LeadershipRules#written}. */
     sealed interface Write extends LeadershipDecision {
         /** Identifies the write when its outcome is reported. */
         long number();
@@ -20,8 +20,8 @@ public sealed interface LeadershipDecision {
     }
 
     /**
-     * Claims a vacant leadership with a lease of this duration. If a process that has ended still holds it, the same write revokes the
-     * lease of that process.
+     * Claims a vacant leadership with a lease of the given duration. If an exited process still holds the leadership
+     * ({@code left}), the same write revokes that process's lease.
      */
     record Claim(
             long number, Duration timeout, String name, LeaderRecord holder, Duration lease, Optional<HeldLease> left)
@@ -36,24 +36,27 @@ public sealed interface LeadershipDecision {
     }
 
     /**
-     * Releases a lease. The holder's record is first updated with the reason, if {@code last} is present, so that the next leader knows it.
+     * Releases a lease. If {@code last} is present, the holder record is first updated with the reason, so that the
+     * next leader knows the reason.
      */
     record Release(long number, Duration timeout, String name, long lease, Optional<HeldLease> last) implements Write {}
 
-    /** Gives the lease the duration for a new timing, if the record of the holder still has this revision. */
+    /** Changes the duration of the lease to match a new timing, if the holder record still has the given revision. */
     record ChangeLease(long number, Duration timeout, String name, long revision, LeaseTiming timing, Duration lease)
             implements Write {}
 
-    /** Replaces the record of the holder, if it still has the revision in {@code held}. */
+    /** Replaces the holder record, if it still has the revision in {@code held}. */
     record Update(long number, Duration timeout, String name, HeldLease held) implements Write {}
 
-    /** Creates or updates candidacies of this node, by leadership. */
+    /** Creates or updates this node's candidate records, keyed by leadership name. */
     record Enter(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 
-    /** Deletes candidacies of this node, by leadership. */
+    /** Deletes this node's candidate records, keyed by leadership name. */
     record Withdraw(long number, Duration timeout, SortedMap<String, Candidate> candidacies) implements Write {}
 
-    /** This node is the leader until this time of its monotonic clock, unless a later decision changes that. */
+    /**
+     * This node is the leader until {@code untilNanos} on its monotonic clock, unless a later decision changes that.
+     */
     record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements LeadershipDecision {}
 
     /**

@@ -4,7 +4,7 @@ package io.arewealive.core.failover.leadership.rules;
 public enum LeadershipEnd {
     /** The lease expired, so the holder may still be running. */
     LEASE_EXPIRED("it did not renew its lease"),
-    /** The process has provably ended. */
+    /** The holder's process has provably exited. */
     PROCESS_ENDED("its process ended"),
     /** The holder released the lease after its work had stopped. */
     RELEASED("it resigned"),
@@ -17,7 +17,10 @@ public enum LeadershipEnd {
         this.text = text;
     }
 
-    /** Returns the words in the record of the next holder. Earlier versions compare them, so they never change. */
+    /**
+     * Returns the text that is stored in the next holder's record. The texts must never change, because older AWA
+     * versions compare them.
+     */
     public String text() {
         return text;
     }

@@ -29,31 +29,31 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Elects leaders: decides which leaderships this node claims, renews and releases. A leadership never has two leaders at once, whatever
- * happens to processes, clocks and networks:
- *
+ * Elects leaders: decides which leaderships this node claims, renews and releases. These rules ensure that a leadership
+ * never has two leaders at once, whatever happens to processes, clocks and networks:
  * <ol>
- *   <li>The holder is recorded in a key that is bound to a lease. One write grants the lease and creates the key, if there is none.
- *   <li>The store counts the lease from when it was written. The holder counts it from when it sent the request, and only nine tenths of
- *       it.
- *   <li>When the time of the holder has expired, everything on this node is notified of the loss before the store lets other nodes take
- *       over.
+ *   <li>The holder is recorded in a key that is bound to a lease. A single write grants the lease and creates the key,
+ *       if the key does not exist.
+ *   <li>The store times the lease from when it was written. The holder times the lease from when it sent the request,
+ *       and relies on only nine tenths of the duration.
+ *   <li>When the holder's tenure runs out, everything on this node is notified of the loss before the store lets other
+ *       nodes take over.
  *   <li>If the outcome of a write is unknown, the record is read back. This node does not lead until then.
- *   <li>A lease is released only after everything on this node has been notified and has stopped, or if the process of the holder has
- *       provably ended. In that case one write revokes the old lease and grants the new one.
+ *   <li>A lease is released only after everything on this node has been notified and has stopped, or if the holder's
+ *       process has provably exited. In the second case, a single write revokes the old lease and grants the new lease.
  * </ol>
  *
- * <p>Does no I/O: events and the time are the input, decisions the output. Not thread-safe.
+ * <p>Does no I/O: events and the time are the input, and decisions are the output. Not thread-safe.
  */
 public final class LeadershipRules {
 
     /** How long a node with a higher priority, or with less than its share of a group, must be available before this node hands over to it. */
     static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
 
-    /** Limit for the leases that one log entry renews. */
+    /** The maximum number of leases that one log entry renews. */
     private static final int MAX_LEASES_PER_RENEWAL = 500;
 
-    /** With more leaderships than this, their renewals and candidacies share writes. */
+    /** Above this number of leaderships, renewals and candidate records are batched into shared writes. */
     private static final int FEW = 4;
 
     private static final int MAX_GIVEN_UP = 10_000;
@@ -72,7 +72,10 @@ public final class LeadershipRules {
     private final TaskFailures failures = new TaskFailures();
     private final FailingTasks failing = new FailingTasks();
 
-    /** The leases that this process has stopped using. Their records may become visible only afterwards. */
+    /**
+     * The leases that this process has given up. Their holder records may become visible only afterwards, and must not
+     * be adopted again.
+     */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
 
     private Optional<GroupPlan> plan = Optional.empty();
@@ -83,10 +86,10 @@ public final class LeadershipRules {
     private LongPredicate isLeaseLost = requestedNanos -> false;
 
     /**
-     * Creates the rules for one start of a node.
+     * Creates the rules for one incarnation of a node.
      *
      * @param start the incarnation of this node
-     * @param seal the digest of the secret that proves the end of this process; empty if no guard watches it
+     * @param seal the digest of the secret that proves that this process has exited; empty if there is no guard process
      */
     public LeadershipRules(long start, String seal, LeaseTiming timing) {
         this.incarnation = start;
@@ -94,7 +97,7 @@ public final class LeadershipRules {
         this.timing = timing;
     }
 
-    /** Changes the duration of leases. Those that this node holds follow without a handover. */
+    /** Changes the lease timing. Leases that this node already holds are changed without a handover. */
     public void setTiming(LeaseTiming now) {
         timing = now;
     }
@@ -103,7 +106,7 @@ public final class LeadershipRules {
     public void enter(String name, int priority, boolean preempt) {
         HeldLeadership leadership = leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, timing));
         if (!leadership.candidate.isEntered() && leadership.stage() == Stage.HOLDING) {
-            leadership.resign(Resignation.REQUESTED); // the former listeners are notified of the loss first
+            leadership.resign(Resignation.REQUESTED); // the previous listeners must see the loss first
         }
         leadership.candidate.enter(priority, preempt);
     }
@@ -113,51 +116,60 @@ public final class LeadershipRules {
         findCandidate(name).ifPresent(candidate -> candidate.setGroup(group));
     }
 
-    /** Sets whether a task or a driver on this node needs this leadership. While such a node is online, others are not elected. */
+    /**
+     * Sets whether a task or a driver on this node needs this leadership. While such a node is online, nodes without
+     * work are not elected.
+     */
     public void hasWork(String name, boolean now) {
         findCandidate(name).ifPresent(candidate -> candidate.setWork(now));
     }
 
-    /** Sets the names of the hooks that the record of this candidate lists. */
+    /** Sets the hook names that this node's candidate record lists. */
     public void setHooks(String name, List<String> hooks) {
         findCandidate(name).ifPresent(candidate -> candidate.setHooks(hooks));
     }
 
-    /** Sets for how long the lease is renewed while tasks stop after a resignation or withdrawal. */
+    /** Sets how long the lease is renewed while tasks stop after a resignation or withdrawal. */
     public void setStopTimeout(String name, Duration time) {
         findCandidate(name).ifPresent(candidate -> candidate.setStopTimeout(time));
     }
 
-    /** Raises that time for a stop that has begun, if its lease is still renewed. */
+    /** Extends the stop timeout of a stop that is already in progress, if the lease is still being renewed. */
     public void extendStop(String name, Duration time) {
         find(name, unused -> true).ifPresent(leadership -> leadership.extendStop(time, nowNanos));
     }
 
-    /** Extends the time that hooks and packages on this node may take to stop then. The lease is renewed for that long. */
+    /**
+     * Extends the time that hooks and packages on this node may take to stop after a resignation or withdrawal. The
+     * lease is renewed for that long.
+     */
     public void extendHandover(String name, Duration handover) {
         findCandidate(name).ifPresent(candidate -> candidate.extendHandover(handover));
     }
 
     /**
-     * Declares that another process stops the work for this leadership when this process ends or stops responding.
+     * Declares that another process stops the work for this leadership when this process exits or stops responding.
      *
      * @param proof the digest of the secret that the other process sends once the work is stopped
-     * @param stop how long stopping may take. The lease in the store is longer by that time; a lease that was granted for a shorter time is
-     *     given up first
+     * @param stop how long stopping may take. The lease in the store is longer by that time; a lease that was granted
+     *     for a shorter time is given up first
      */
     public void setExternalStop(String name, Supplier<String> proof, Duration stop) {
         findCandidate(name).ifPresent(candidate -> candidate.setExternalStop(proof, stop));
     }
 
     /**
-     * Sets whether the holder keeps the leadership without a quorum, without any time limit. Then only the holder releases it, or a node
-     * with proof that the holder has ended.
+     * Sets whether the holder keeps the leadership indefinitely without a quorum. Only the holder, or a node with proof
+     * that the holder has exited, releases such a frozen leadership.
      */
     public void freeze(String name, boolean frozen) {
         findCandidate(name).ifPresent(candidate -> candidate.setFreezing(frozen));
     }
 
-    /** Keeps a leadership at the lease of the settings, even if this node chooses a long one. The times of fences and watchdogs follow from it. */
+    /**
+     * Makes a leadership always use the configured lease, even if this node chooses a long lease. The fencing and
+     * watchdog timeouts are derived from the configured lease.
+     */
     public void fixLease(String name) {
         findCandidate(name).ifPresent(LocalCandidate::fixLease);
     }
@@ -200,8 +212,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Reports that the process with this exit proof has ended, so that its leases can be released. Leases of this process itself are not
-     * affected.
+     * Reports that the process with this exit proof has exited, so that its leases can be released. Leases of this
+     * process itself are not affected.
      */
     public void processEnded(String endedProofDigest) {
         if (!endedProofDigest.isEmpty() && !endedProofDigest.equals(exitProofDigest)) {
@@ -210,8 +222,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Reports for which times the cluster may have forgotten the leases that were requested then. A recovery may also apply a claim that had
-     * failed.
+     * Sets the test for whether the cluster may have forgotten a lease that was requested at a given time. Such a lease
+     * is not adopted from the holder record, because a recovery may also apply a claim that had failed.
      */
     public void leasesLost(LongPredicate requestedNanos) {
         isLeaseLost = requestedNanos;
@@ -238,7 +250,10 @@ public final class LeadershipRules {
         }
     }
 
-    /** A refusal of several renewals does not say which lease has ended, so each is renewed separately. */
+    /**
+     * Handles the outcome of a renewal. If a batch is refused, each of its leases is renewed separately, because the
+     * refusal does not say which lease is gone.
+     */
     private void renewed(LeadershipDecision.Renew renew, RenewedLease.Ticket ticket, Outcome outcome) {
         Set<Long> leases = new HashSet<>(renew.leases());
         boolean isAmbiguous = leases.size() > 1 && outcome instanceof Outcome.Refused;
@@ -254,7 +269,7 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns what to do now.
+     * Evaluates all leaderships, and returns the decisions to execute.
      *
      * @param wall the wall-clock time, which is only recorded for operators
      */
@@ -322,8 +337,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Releases the lease of an ended process. Only for leaderships that this node does not claim itself; nodes that come first in the order
-     * get the chance to do it before.
+     * Releases the lease of an exited process, unless this node is going to claim the leadership itself. This node
+     * waits for its turn, so that nodes earlier in the claim order can act first.
      */
     private void releaseOrphaned(String name, OrphanedLease left, ClusterSnapshot free) {
         if (find(name, leadership -> leadership.candidate.isEntered() && leadership.stage() == Stage.WAITING)
@@ -374,7 +389,7 @@ public final class LeadershipRules {
         }
     }
 
-    /** Returns whether the holder is this process or an earlier one of this node. */
+    /** Returns true if the holder is this process or an earlier incarnation of this node. */
     private boolean isOwn(LeaderRecord holder, ClusterSnapshot snapshot) {
         return holder.node().equals(snapshot.self()) && holder.start() <= incarnation;
     }
@@ -386,8 +401,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Handles the holder found while waiting. The lease may belong to this node, after a claim with an unknown outcome or from an earlier
-     * start; that of another node is renewed if the leadership is frozen.
+     * Handles a holder record that is found while this node is waiting. The lease may belong to this node, after a
+     * claim with an unknown outcome or from an earlier incarnation. Another node's lease is renewed if the leadership
+     * is frozen.
      */
     private void handleHolder(HeldLeadership leadership, HeldLease held, ClusterSnapshot snapshot) {
         LeaderRecord holder = held.holder();
@@ -502,7 +518,10 @@ public final class LeadershipRules {
                 && plan.filter(each -> each.isExcess(leadership.name)).isPresent();
     }
 
-    /** A move that these rules choose is never urgent enough to let work run twice, so the lease is kept until the work has stopped. */
+    /**
+     * Hands the leadership over, and keeps the lease until the work has stopped. A move that these rules initiate is
+     * never urgent enough to risk running the work twice.
+     */
     private void handOver(HeldLeadership leadership, String why) {
         stop(leadership, Optional.of(why), HeldLeadership.UNLIMITED.toNanos());
     }
@@ -525,7 +544,11 @@ public final class LeadershipRules {
         }
     }
 
-    /** @param cause empty if the application has resigned */
+    /**
+     * Ends the tenure, and tells the work on this node to stop if it has started.
+     *
+     * @param cause the reason; empty if the application has resigned
+     */
     private void stop(HeldLeadership leadership, Optional<String> cause, long keptNanos) {
         String why = cause.orElse(RESIGNED);
         givenUp.add(leadership.token());
@@ -552,7 +575,10 @@ public final class LeadershipRules {
         }
     }
 
-    /** Many leases are renewed together, some of them early, because each renewal costs a write and an evaluation of all leaderships. */
+    /**
+     * Adds the leases that will soon be due to the leases that are due, if there are many leaderships. Renewing them
+     * together is cheaper, because each renewal costs a write and an evaluation of all leaderships.
+     */
     private List<HeldLeadership> withSoonDue(List<HeldLeadership> due) {
         if (leaderships.size() <= FEW) {
             return due;
@@ -581,12 +607,18 @@ public final class LeadershipRules {
         writes.add(write, nowNanos);
     }
 
-    /** Returns when a leadership that is being stopped was last renewed, if its lease has expired. */
+    /**
+     * Returns when the last confirmed renewal of a leadership's lease was sent, if that lease has expired. Called when
+     * the leadership is stopped.
+     */
     public OptionalLong expiredSince(String name) {
         return Objects.requireNonNull(leaderships.get(name)).lease().expiredSince(nowNanos);
     }
 
-    /** Returns the lease that this node renews for a leadership, also while its work stops for a handover. */
+    /**
+     * Returns the lease that this node holds and renews for a leadership, including while its work is stopping for a
+     * handover.
+     */
     public Optional<KeptLease> keptLease(String name) {
         return find(
                         name,
@@ -596,7 +628,10 @@ public final class LeadershipRules {
                         new KeptLease(leadership.token(), leadership.lease().untilNanos()));
     }
 
-    /** Returns the long leases whose tasks have not stopped. Those with hooks are left out, because another process may rely on them. */
+    /**
+     * Returns the normal, shorter leases for leaderships that have a long lease and whose tasks have not stopped.
+     * Leaderships that have had hooks are excluded, because another process may rely on their leases.
+     */
     public List<ShorterLease> leftBehind() {
         return leaderships.values().stream()
                 .filter(each -> each.stage() == Stage.STOPPING && each.hasLongLease() && !each.candidate.hasHadHooks())
@@ -609,7 +644,10 @@ public final class LeadershipRules {
         return leaderships.isEmpty();
     }
 
-    /** Returns whether this node waits for a vacant leadership, or for a quorum. Then every change of the available nodes matters. */
+    /**
+     * Returns true if this node is waiting for its turn to claim a vacant leadership, or for a quorum. The rules must
+     * then be evaluated after every change of the available nodes.
+     */
     public boolean isWaitingForTurn() {
         return (!quorum && !leaderships.isEmpty())
                 || leaderships.values().stream().anyMatch(HeldLeadership::awaitsTurn);

@@ -13,7 +13,10 @@ final class LeadershipWrites {
 
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** The store answers within the timeout of a write. So much later, the write or its outcome was lost, as for lack of memory. */
+    /**
+     * How long after its timeout a write without an outcome counts as lost. The store always answers within the
+     * timeout, so the write or its outcome must have been dropped, for example by an {@code OutOfMemoryError}.
+     */
     private static final Duration LOST_AFTER = Duration.ofSeconds(30);
 
     private static final int MAX_PENDING = 32;
@@ -42,7 +45,10 @@ final class LeadershipWrites {
         return Optional.ofNullable(pending.remove(number));
     }
 
-    /** Returns whether claims should wait: one that is confirmed late is worthless. */
+    /**
+     * Returns true if so many writes are pending that new claims should wait. A claim that is confirmed late is
+     * worthless.
+     */
     boolean areMany() {
         return pending.size() >= MAX_PENDING;
     }

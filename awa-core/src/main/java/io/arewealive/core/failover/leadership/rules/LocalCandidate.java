@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What the application on this node has requested for one leadership. */
+/** The options that the application on this node has set for one leadership. */
 final class LocalCandidate {
     private final String name;
     private boolean isEntered;
@@ -114,17 +114,20 @@ final class LocalCandidate {
         return hasFixedLease;
     }
 
-    /** Returns the time that another process needs to stop the work here, and by which the lease is longer. */
+    /** Returns the time that another process needs to stop the work on this node. The lease is longer by this time. */
     long externalStopNanos() {
         return externalStopNanos;
     }
 
-    /** Returns the digest of the secret that proves that the work here is stopped. */
+    /**
+     * Returns the digest of the secret that proves that the work on this node has stopped. This is the external
+     * stopper's digest if there is one, and otherwise the given digest of this process.
+     */
     String exitProofDigest(String ofProcess) {
         return externalStopNanos == 0 ? ofProcess : stopProofDigest.get();
     }
 
-    /** Returns for how long the lease is renewed after a resignation, while tasks, hooks and packages stop. */
+    /** Returns how long the lease is renewed after a resignation, while tasks, hooks and packages stop. */
     long resignationNanos() {
         return Math.max(stopTimeoutNanos, handoverNanos);
     }

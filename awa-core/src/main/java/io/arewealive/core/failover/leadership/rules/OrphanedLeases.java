@@ -10,15 +10,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds leases that are still held by processes that have ended, so that they can be released before they expire.
+ * Finds leases that are still held by processes that have exited, so that the leases can be released before they
+ * expire.
  *
- * <p>A process counts as ended only if the secret behind the digest in its record is known. A closed or refused connection is not enough: a
- * firewall causes the same while the process is running.
+ * <p>A process counts as exited only if the secret behind the digest in its holder record is known. A closed or refused
+ * connection is not enough, because a firewall can cause both while the process is still running.
  */
 final class OrphanedLeases {
 
     private static final int MAX_ENDED_PROCESSES = 256;
-    /** Must exceed the duration of a write, or the same lease is released twice. */
+    /**
+     * The time before a release is retried. It must exceed the duration of a write, or the same lease would be released
+     * twice.
+     */
     private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Set<String> ended = BoundedMap.set(MAX_ENDED_PROCESSES);
@@ -26,20 +30,23 @@ final class OrphanedLeases {
     private Map<Long, Long> firstSeenNanosByLease = Map.of();
 
     /**
-     * When the release of each lease was last requested. It is requested again, because it may have failed and a frozen lease does not
-     * expire soon.
+     * When the release of each lease was last requested. A release is retried, because it may have failed and a frozen
+     * lease does not expire soon.
      */
     private final Map<Long, Long> handled = new HashMap<>();
 
-    /** A lease of an ended process, and when this node first saw it as such. */
+    /** A lease of an exited process, and when this node first saw the lease as orphaned. */
     record OrphanedLease(HeldLease held, long firstSeenNanos) {}
 
-    /** Records that a process has ended. A claim that it sent before may still succeed, so the digest is kept. */
+    /**
+     * Records that a process has exited. The digest is kept, because a claim that the process sent earlier may still
+     * succeed.
+     */
     void ended(String seal) {
         ended.add(seal);
     }
 
-    /** Returns the leases to release now, by the name of the leadership. */
+    /** Returns the leases to release now, keyed by leadership name. */
     SortedMap<String, OrphanedLease> findReleasable(ClusterSnapshot snapshot, long nowNanos) {
         SortedMap<String, OrphanedLease> left = new TreeMap<>();
         if (ended.isEmpty() || !snapshot.complete()) {

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tasks that have recently failed on this node. While a failure is remembered, no healthy task is stopped to hand that leadership to this node,
- * and it counts towards this node's share of its group ({@link GroupPlan}).
+ * The leader tasks that have recently failed on this node. While a failure is remembered, no healthy task is stopped to
+ * hand that leadership to this node, and the failure counts toward this node's share of its group ({@link GroupPlan}).
  *
- * <p>After a pause, the failures of a group are forgotten gradually: one, a minute later two, then four. If a task fails again, that starts over after
- * twice the pause. A broken node is thus tried with a few tasks, less and less often, and a repaired one soon has its share.
+ * <p>After a pause, the failures of a group are forgotten gradually: first one, a minute later two, then four. If a
+ * task fails again, this sequence starts over after twice the pause. A broken node is thus retried with only a few
+ * tasks and less and less often, while a repaired node soon gets its share back.
  */
 final class TaskFailures {
 
@@ -19,10 +20,13 @@ final class TaskFailures {
     private static final long SHOWN_NANOS = Duration.ofMinutes(10).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(32).toNanos();
 
-    /** By group; a leadership without one is a group of its own. */
+    /** The remembered failures, keyed by balancing group. A leadership without a group forms its own group. */
     private final Map<String, Group> groups = new HashMap<>();
 
-    /** The latest failure of each leadership, oldest first. It outlasts a short pause, because the next attempt may take minutes to fail. */
+    /**
+     * The latest failure of each leadership for the status, oldest first. A failure is shown beyond a short pause,
+     * because the next attempt may take minutes to fail.
+     */
     private final Map<String, Failure> shown = new LinkedHashMap<>();
 
     private record Failure(String text, long nanos) {}
@@ -34,7 +38,7 @@ final class TaskFailures {
         groups.computeIfAbsent(groupOf(candidate), unused -> new Group()).add(candidate.name(), failure);
     }
 
-    /** Returns how the task has failed; empty if no failure is remembered. */
+    /** Returns the description of the task's remembered failure; empty if there is none. */
     String of(LocalCandidate candidate) {
         Group group = groups.isEmpty() ? null : groups.get(groupOf(candidate));
         Failure failure = group == null ? null : group.failures.get(candidate.name());
@@ -47,7 +51,7 @@ final class TaskFailures {
         return failure != null && of(candidate).isEmpty() ? failure.text() : "";
     }
 
-    /** Forgets the failures whose time is over. Returns when to call this again. */
+    /** Forgets the failures that have expired. Returns when to call this again. */
     long forgetDue(long nowNanos) {
         groups.values().removeIf(group -> group.failures.isEmpty() && nowNanos - group.nextNanos >= 0);
         shown.values().removeIf(failure -> nowNanos - failure.nanos() >= SHOWN_NANOS);
@@ -75,7 +79,10 @@ final class TaskFailures {
         /** How many failures were forgotten since the last new one. */
         private int forgotten;
 
-        /** A task that fails everywhere returns again and again, and must not postpone the others. */
+        /**
+         * Records a failure, and restarts the pause only if the task has no remembered failure. A task that fails on
+         * every node keeps coming back, and must not postpone the retries of the other tasks.
+         */
         void add(String name, Failure failure) {
             if (failures.put(name, failure) == null) {
                 pauseNanos = forgotten == 0 ? pauseNanos : Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos);

@@ -3,10 +3,11 @@ package io.arewealive.core.failover.lease.rules;
 import java.time.Duration;
 
 /**
- * The durations that follow from the lease of a node.
+ * The durations that are derived from a node's lease.
  *
  * @param lease how long the store waits for a renewal before other nodes may take over
- * @param configured the lease of the settings, which is the same on all nodes. It is shorter if this node has chosen a long lease
+ * @param configured the lease from the settings, which is the same on all nodes. It is shorter than {@code lease} if
+ *     this node has chosen a long lease
  */
 public record LeaseTiming(Duration lease, Duration configured) {
 
@@ -34,8 +35,8 @@ public record LeaseTiming(Duration lease, Duration configured) {
     }
 
     /**
-     * Returns for how long the holder relies on a lease, counted from when it sent the request. The rest of the lease is for stopping its
-     * work and for clock drift.
+     * Returns how long the holder relies on a lease, counted from when it sent the request. The rest of the lease is a
+     * margin for stopping the work and for clock drift.
      */
     public Duration tenure() {
         return lease.minusNanos(lease.toNanos() / MARGIN_FRACTION); // dividedBy would use a BigDecimal
@@ -47,10 +48,11 @@ public record LeaseTiming(Duration lease, Duration configured) {
     }
 
     /**
-     * Returns how long a candidate waits before it claims a vacant leadership. The steps are longer after the first few: if none of those has
-     * succeeded, the log is probably slow, and the claims of a hundred nodes would make it slower.
+     * Returns how long a candidate waits before it claims a vacant leadership. The delay grows faster after the first
+     * few candidates. If none of them has succeeded, the log is probably slow, and claims from a hundred nodes would
+     * slow it further.
      *
-     * @param position the number of candidates before it
+     * @param position the number of candidates ahead of this candidate
      */
     public Duration claimDelay(int position) {
         long late = Math.max(0, position - PROMPT_CANDIDATES);
@@ -58,15 +60,16 @@ public record LeaseTiming(Duration lease, Duration configured) {
     }
 
     /**
-     * Returns how much longer the other candidates wait for the one that a balancing group needs. It has usually just started, and many
-     * leaderships to claim; each one that another node takes must move again.
+     * Returns the extra time that other candidates wait for the candidate that the group plan has chosen. That node has
+     * usually just started and has many leaderships to claim, and each leadership that another node takes must move
+     * again.
      */
     public Duration headStart(int groupSize) {
         return Duration.ofNanos(
                 turn().toNanos() * Math.min(MAX_HEAD_START_TURNS, MIN_HEAD_START_TURNS + groupSize / CLAIMS_PER_TURN));
     }
 
-    /** Returns the delay between the first consecutive candidates. */
+    /** Returns the delay between consecutive candidates at the front of the claim order. */
     Duration turn() {
         return Duration.ofNanos(configured.toNanos() / CANDIDATE_DELAY_FRACTION);
     }

@@ -6,36 +6,40 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The holder's side of a lease: when to renew it, what an answer means, and until when the holder may act. Leaderships, runs, locks and places in a
- * queue differ only in their {@link Margins}.
+ * The holder's side of a lease: when to renew it, what an answer means, and until when the holder may act. Leaderships,
+ * job runs, locks and places in a lock queue differ only in their {@link Margins}.
  *
- * <p>Time counts from the request, because the store may have applied it at once. With a tenure of 9 s, a renewal that is sent at 0 s and confirmed at
- * 5 s lets the holder act until 9 s. One with an unknown outcome adds nothing. Has no clock. Not thread-safe.
+ * <p>Time counts from when the request was sent, because the store may have applied the request immediately. With a
+ * tenure of 9 s, a renewal that is sent at 0 s and confirmed at 5 s lets the holder act until 9 s. A renewal with an
+ * unknown outcome does not extend the tenure.
+ *
+ * <p>Reads no clock. Not thread-safe.
  */
 public final class RenewedLease {
     /**
-     * How a holder uses its lease.
+     * The timing with which a holder uses its lease.
      *
-     * @param tenure for how long it relies on a confirmed request. The rest of the lease is for stopping its work and for clock drift
+     * @param tenure how long the holder relies on a confirmed request. The rest of the lease is a margin for stopping
+     *     the work and for clock drift
      * @param interval the time between renewals
-     * @param retry the time after which a renewal that is not confirmed is repeated
+     * @param retry the time after which an unconfirmed renewal is retried
      */
     public record Margins(Duration tenure, Duration interval, Duration retry) {
         private static final Duration MAX_RETRY = Duration.ofMillis(500);
 
-        /** Returns margins with which a renewal is repeated soon. */
+        /** Returns margins with which an unconfirmed renewal is retried within 500 ms. */
         public static Margins of(Duration tenure, Duration interval) {
             return new Margins(tenure, interval, interval.compareTo(MAX_RETRY) < 0 ? interval : MAX_RETRY);
         }
 
-        /** Returns the margins of a lock that the store ends after this time. */
+        /** Returns the margins for a lock that the store expires after the given time. */
         public static Margins ofLock(Duration atMost) {
             long nanos = atMost.toNanos();
             return of(Duration.ofNanos(nanos / 10 * 9), Duration.ofNanos(nanos / 5));
         }
     }
 
-    /** A grant or renewal that waits for its answer. */
+    /** Identifies a pending grant or renewal by the time at which it was sent. */
     public record Ticket(long sentNanos) {}
 
     private enum State {
@@ -51,7 +55,10 @@ public final class RenewedLease {
     private long sentNanos;
     private long renewalNanos;
 
-    /** Creates a lease on which the holder may rely only when a request from now on is confirmed. That request is due at once. */
+    /**
+     * Creates an unconfirmed lease. The holder may rely on it only after a new request has been confirmed, and that
+     * request is due immediately.
+     */
     public RenewedLease(long nowNanos, Margins margins) {
         this.margins = margins;
         confirmedNanos = nowNanos;
@@ -60,14 +67,17 @@ public final class RenewedLease {
         renewalNanos = nowNanos;
     }
 
-    /** Returns a lease that the store has granted for a request of this time. */
+    /** Returns a confirmed lease whose grant was requested at the given time. */
     public static RenewedLease granted(long sentNanos, Margins margins) {
         var lease = new RenewedLease(sentNanos, margins);
         lease.confirm(sentNanos);
         return lease;
     }
 
-    /** Applies to answers from now on. The next renewal is not postponed: a longer interval would outlast the current tenure. */
+    /**
+     * Changes the margins for all future answers. The next renewal is never postponed, because a longer interval could
+     * outlast the current tenure.
+     */
     public void setMargins(Margins next) {
         margins = next;
         renewalNanos = Math.min(renewalNanos, sentNanos + next.interval().toNanos());
@@ -84,7 +94,7 @@ public final class RenewedLease {
         return new Ticket(nowNanos);
     }
 
-    /** Takes the outcome of a request. Outcomes may arrive in any order. */
+    /** Records the outcome of a request. Outcomes may arrive in any order. */
     public void answered(Ticket ticket, Outcome outcome) {
         if (outcome.isRefused(Refusal.LEASE_GONE)) {
             state = State.GONE;
@@ -106,17 +116,20 @@ public final class RenewedLease {
         return isConfirmed() && !isOver(nanos);
     }
 
-    /** Returns whether a lease with these margins, if it were requested now, would not be held any longer than this one. */
+    /**
+     * Returns true if the current tenure lasts at least as long as the tenure of a lease that is requested now with the
+     * given margins.
+     */
     public boolean covers(long nowNanos, Margins other) {
         return nowNanos + other.tenure().toNanos() - untilNanos <= 0;
     }
 
-    /** Returns whether the store has confirmed a request, however long ago, and has refused none. */
+    /** Returns true if the store has confirmed a request, however long ago, and has not reported the lease as gone. */
     public boolean isConfirmed() {
         return state == State.CONFIRMED;
     }
 
-    /** Returns whether the store has reported the end of the lease. */
+    /** Returns true if the store has reported that the lease is gone. */
     public boolean isGone() {
         return state == State.GONE;
     }
@@ -131,7 +144,10 @@ public final class RenewedLease {
         return confirmedNanos;
     }
 
-    /** Returns {@link #confirmedNanos} if the tenure has run out; empty while it lasts, even if the store has ended the lease. */
+    /**
+     * Returns {@link #confirmedNanos} if the tenure has run out. Empty while the tenure lasts, even if the store has
+     * reported the lease as gone.
+     */
     public OptionalLong expiredSince(long nowNanos) {
         return nowNanos - untilNanos >= 0 ? OptionalLong.of(confirmedNanos) : OptionalLong.empty();
     }
@@ -140,7 +156,7 @@ public final class RenewedLease {
         return untilNanos;
     }
 
-    /** Returns when the next renewal is due, or the tenure ends before that. */
+    /** Returns when the next renewal is due, or when the tenure runs out if that is earlier. */
     public long deadlineNanos(long nowNanos) {
         if (isGone()) {
             return Long.MAX_VALUE;

@@ -3,10 +3,10 @@ package io.arewealive.core.failover.lease.rules;
 import java.time.Duration;
 
 /**
- * A long lease that a closing node leaves behind, because its work has not ended. That work has been told to stop, so the next node waits only for as
- * long as the settings say.
+ * The duration to which a closing node shortens a long lease that it cannot release, because its work has not finished.
+ * The work has been told to stop, so the next node needs to wait only for the configured lease.
  *
- * @param name that of the leadership or job
- * @param timeToLive what the lease would have had without the long lease of the node
+ * @param name the name of the leadership or job
+ * @param timeToLive the duration that the lease would have had without the node's long lease
  */
 public record ShorterLease(String name, long token, Duration timeToLive) {}

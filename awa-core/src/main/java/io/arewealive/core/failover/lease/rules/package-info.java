@@ -1,4 +1,6 @@
-/** When a holder renews its lease, and until when it may act. Uses no I/O, clock or thread. */
+/**
+ * The rules that decide when a holder renews its lease, and until when it may act. They use no I/O, clock or thread.
+ */
 @NullMarked
 package io.arewealive.core.failover.lease.rules;
 
