@@ -5,10 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Closes resources in reverse order of their creation. A failure does not prevent the others from being closed.
+ * Closes resources in reverse order of their creation. A failure to close one resource does not prevent the others from
+ * being closed.
  *
- * <p>If the calling thread is interrupted, as those of a stopping service often are, everything is closed nevertheless, and the interrupt
- * status is restored afterwards. Idempotent.
+ * <p>If the calling thread is interrupted, as the threads of a stopping service often are, everything is still closed,
+ * and the interrupt status is restored afterwards. Idempotent.
  */
 final class CloseSequence implements Runnable {
 

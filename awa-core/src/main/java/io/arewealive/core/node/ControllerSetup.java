@@ -81,7 +81,8 @@ final class ControllerSetup {
                 env.calls().startup(),
                 new LeaseTimes(config),
                 env.cpuLimit());
-        // Closed after the controllers, whose stop can fail, and before the node leaves.
+        // The alerts are closed after the controllers, so that they can report a failed stop, and before the node
+        // leaves the cluster.
         var alertFile = env.closeSequence().add(new DataDirectoryAlertFile(threads, data));
         this.alerts = env.closeSequence()
                 .add(new NodeAlerts(threads, config, context, statusAssembler::forAlerts, alertFile));
@@ -179,7 +180,8 @@ final class ControllerSetup {
                         () -> snapshots.latest().status(), // only the list of nodes is used
                         (to, message) -> channel.send(to, MessageCodec.encode(message))));
         env.receiver().setRequestListener((from, sender, message) -> {
-            // An instance with a copy of the database has the id of the cluster, too.
+            // With a discovery database, also check the node table: an instance that uses a copy of the database has
+            // the same cluster id.
             boolean isMember = !running.hasDiscovery()
                     || snapshots.latest().table().nodes().stream()
                             .anyMatch(node -> node.id().equals(from));
@@ -190,7 +192,10 @@ final class ControllerSetup {
         return created;
     }
 
-    /** Creates the crash notifier, unless the node uses a channel of the host application, over which it could not be reached. */
+    /**
+     * Creates the crash notifier if it is enabled. A node that uses the host application's channel has no notifier,
+     * because notifications could not be delivered over that channel.
+     */
     private Optional<CrashNotifier> guard() {
         return env.isOn("awa.guard") && HostChannels.of(env.plan()).isEmpty()
                 ? Optional.of(env.closeSequence().add(new CrashNotifier(threads)))

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /** Assembles the active components of a node: leader election, failover packages, service monitoring, actions, checks and workers. */
 final class Controllers {
 
-    /** For the commands and probes of actions, including probes that hang. */
+    /** The maximum number of threads for the commands and probes of actions, including probes that hang. */
     private static final int MAX_ACTION_THREADS = 256;
 
     private final Threads threads;
@@ -59,7 +59,7 @@ final class Controllers {
     private volatile Optional<PackageController> packages = Optional.empty();
 
     /**
-     * The means that the components use.
+     * The node's facilities that the components use.
      *
      * @param exec runs external programs
      * @param events the stored events
@@ -142,10 +142,10 @@ final class Controllers {
     }
 
     /**
-     * Starts what the configuration contains: the candidacy for master, failover packages and drivers.
+     * Starts the configured work: the candidacy for master, failover packages and drivers.
      *
-     * @param markerDirectory directory for the marker files of the shell process that stops packages
-     * @param starts the starts of this data directory
+     * @param markerDirectory the directory for the stop supervisor's marker files
+     * @param starts the incarnations that have used this data directory
      */
     void start(Path markerDirectory, IncarnationHistory starts) {
         if (config.setting("awa.master").filter("true"::equals).isPresent()
@@ -192,7 +192,7 @@ final class Controllers {
         isolated("the update of checks", checks::snapshotChanged);
     }
 
-    /** An exception would end the loop, and with it the node. */
+    /** Runs an update and reports its exception, which would otherwise terminate the loop and with it the node. */
     void isolated(String what, Runnable update) {
         try {
             update.run();
@@ -202,7 +202,7 @@ final class Controllers {
     }
 
     /**
-     * Handles the end of a process, which also ends its leaderships and packages.
+     * Handles the exit of a process, which also frees its leaderships and packages.
      *
      * @param exitProofDigest the digest of the process's exit proof
      */

@@ -20,16 +20,21 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
-/** Opens the data of a node. */
+/** Opens a node's data directory. */
 record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nanos) {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** @param log the log, if it had to be opened for the comparison with the database */
+    /**
+     * The opened data directory.
+     *
+     * @param log the log, if it had to be opened for the comparison with the database
+     */
     record Opened(DataDirectory data, Optional<FileLog> log) {}
 
     /**
-     * Opens the data. An ephemeral node starts empty if its default directory belongs to another cluster than the database, or was continued with
-     * another database. All other nodes are checked by the state machine, and stay out of the cluster in these cases.
+     * Opens the data directory. An ephemeral node sets its default directory aside and starts empty if the directory
+     * belongs to a different cluster than the database, or if its log was continued with another database. For all
+     * other nodes, the state machine detects these cases and keeps the node out of the cluster.
      */
     Opened open(Optional<DatabaseCheck> database) {
         Optional<DefaultDirectory> replaceable = DefaultDirectory.of(config)

@@ -16,18 +16,24 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Tries the discovery table once during the start, to report errors that do not pass. A slow or unreachable database is not one of them. */
+/**
+ * Tests the discovery table once during startup, to report permanent errors. A slow or unreachable database does not
+ * count as such an error.
+ */
 record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, boolean failFast) {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** The SQL states of a read-only transaction, and of missing rights or unsupported SQL. */
+    /**
+     * The SQL state prefixes of permanent errors: a read-only transaction, and missing privileges or unsupported SQL.
+     */
     private static final List<String> LASTING_ERRORS = List.of("25006", "42");
 
     /**
      * Returns the content of the table; empty if it cannot be read in time.
      *
-     * @throws StartException if the start is to fail fast, and the pool is read-only or the schema would start a second cluster
+     * @throws StartException if fail-fast is enabled, and the pool is read-only or the schema would start a second
+     *     cluster
      */
     Optional<DiscoveryView> content() {
         var check = new FutureTask<>(this::read);
@@ -41,7 +47,8 @@ record DatabaseCheck(Threads threads, AwaConfig config, DiscoveryTable table, bo
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException e) {
-            // The node reports that while it keeps trying. An interrupt could close the files of an embedded database.
+            // The node reports a slow database later, while it keeps trying. Do not interrupt the check, because that
+            // could close the files of an embedded database.
         }
         return Optional.empty();
     }

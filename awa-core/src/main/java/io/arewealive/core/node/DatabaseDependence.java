@@ -6,12 +6,16 @@ import io.arewealive.core.storage.pool.Dependence;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 
-/** Determines what depends on this node's connection to the database. */
+/** Determines whether leases or work depend on this node's connection to the database. */
 final class DatabaseDependence {
 
     private DatabaseDependence() {}
 
-    /** @param hasWork whether this node has a job, or is a candidate for a leadership */
+    /**
+     * Returns the current dependence on the connection.
+     *
+     * @param hasWork whether this node has a job, or is a candidate for a leadership
+     */
     static Dependence of(NodeSnapshot snapshot, QuorumSetting mode, boolean hasWork) {
         ClusterStatus status = snapshot.status();
         boolean isFollower =

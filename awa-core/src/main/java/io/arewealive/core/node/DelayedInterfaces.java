@@ -20,7 +20,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The management interfaces that cannot be opened yet. Reports them, and has them retried by a thread that exists while there are any. Thread-safe. */
+/**
+ * The management interfaces that cannot be opened yet. Reports them as problems, and retries them on a thread that
+ * exists only while an interface is waiting. Thread-safe.
+ */
 final class DelayedInterfaces {
 
     private static final AsyncLogger LOG = AsyncLogger.of(DelayedInterfaces.class);
@@ -36,7 +39,11 @@ final class DelayedInterfaces {
 
     private record Delay(InterfaceWait cause, Problem reported) {}
 
-    /** @param retry tries to open an interface, and then calls {@link #add} or {@link #remove} */
+    /**
+     * Creates an instance without waiting interfaces.
+     *
+     * @param retry tries to open an interface, and then calls {@link #add} or {@link #remove}
+     */
     DelayedInterfaces(
             StatusAssembler statusAssembler, Threads threads, InstantSource clock, Consumer<NodeExtension> retry) {
         this.statusAssembler = statusAssembler;
@@ -45,7 +52,7 @@ final class DelayedInterfaces {
         this.retry = retry;
     }
 
-    /** Returns whether the cause of a failure can end without a change of this node. */
+    /** Returns true if a failure may be temporary, so that a retry can succeed without a change to this node. */
     static boolean canPass(StartException failure) {
         return switch (failure.reason()) {
             case PORT_IN_USE, IN_USE, NOT_YET -> true;
@@ -69,7 +76,10 @@ final class DelayedInterfaces {
         }
     }
 
-    /** A missing address is no part of a deployment, and may be a mistake in the settings. */
+    /**
+     * Returns the problem for a failed attempt. A missing address is a warning immediately: unlike a port in use, it is
+     * not a normal part of a deployment, and may be a configuration mistake.
+     */
     private Problem problemOf(InterfaceWait wait, StartException failure) {
         String message = String.valueOf(failure.getMessage());
         return failure.reason() == StartException.Reason.NOT_YET
@@ -100,7 +110,10 @@ final class DelayedInterfaces {
         return delays.containsKey(extension);
     }
 
-    /** Differs from the name under which the interface reports, which it may do as soon as it opens. */
+    /**
+     * Returns the name under which the delay is reported. It differs from the name that the interface uses for its own
+     * problems, which it may report as soon as it opens.
+     */
     private static String reporter(NodeExtension extension) {
         return Extensions.typeOf(extension) + " delayed";
     }
@@ -126,12 +139,12 @@ final class DelayedInterfaces {
         return List.copyOf(delays.keySet());
     }
 
-    /** Ends the attempts. */
+    /** Stops the retries. */
     void close() {
         closed.countDown();
     }
 
-    /** Waits a limited time for the thread, after {@link #close}. */
+    /** Waits a limited time for the retry thread to exit. Called after {@link #close}. */
     void awaitEnd() {
         runningThread().ifPresent(running -> Threads.join(running, CLOSE_TIMEOUT));
     }

@@ -33,10 +33,12 @@ final class EngineTimings {
     /**
      * Calculates the Raft timing.
      *
-     * <p>A leader sends messages slightly more often than heartbeats are due, so that these messages and their replies count as heartbeats.
-     * Normally the failure detector triggers an election; a voter starts one on its own only after the failure detector should have done
-     * so. The other times are proportional to the silence after which a node is suspected: 600 ms result in 20 to 70 ms of jitter, and in
-     * half a second for a pull request without new entries.
+     * <p>A Raft leader sends messages slightly more often than heartbeats are due, so that these messages and their
+     * replies count as heartbeats. Normally the failure detector triggers an election; a voter starts an election on
+     * its own only after the failure detector should have done so.
+     *
+     * <p>The other durations are proportional to the suspect timeout. A timeout of 600 ms results in 20 to 70 ms of
+     * jitter, and in a wait of half a second for a pull request without new entries.
      */
     private static RaftTiming raft(AwaConfig config) {
         Duration beat = config.liveness().heartbeatInterval();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Creates the snapshots that a node publishes before its loop has started and after it has failed. */
+/** Creates the snapshots that a node publishes before its loop has started and after its loop has failed. */
 public final class FallbackStatus {
 
     private FallbackStatus() {}
@@ -54,7 +54,10 @@ public final class FallbackStatus {
                 0);
     }
 
-    /** Returns the last snapshot with the node's participation removed and the failure reported as a problem. */
+    /**
+     * Returns a copy of the last snapshot that shows the node as not participating, and reports the failure as a
+     * problem.
+     */
     static NodeSnapshot failed(NodeSnapshot last, Throwable failure) {
         ClusterStatus s = last.status();
         boolean tooNew = failure instanceof TooNewException;

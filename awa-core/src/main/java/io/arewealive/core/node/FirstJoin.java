@@ -6,7 +6,10 @@ import io.arewealive.status.Role;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Decides {@link io.arewealive.Awa#awaitsFirstJoin} from the snapshots of the loop. Any thread may read the result. */
+/**
+ * Computes the result of {@link io.arewealive.Awa#awaitsFirstJoin} from the loop's snapshots. Any thread may read the
+ * result.
+ */
 final class FirstJoin {
 
     private static final long VOTE_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
@@ -17,17 +20,21 @@ final class FirstJoin {
     private OptionalLong caughtUpNanos = OptionalLong.empty();
     private volatile boolean isPending = true;
 
-    /** @param hadCluster whether the data directory belonged to a cluster at the start */
+    /**
+     * Creates an instance whose join is pending.
+     *
+     * @param hadCluster whether the data directory already belonged to a cluster at startup
+     */
     FirstJoin(boolean hadCluster, long startNanos) {
         this.hadCluster = hadCluster;
         this.answeredNanos = startNanos;
     }
 
     /**
-     * What a snapshot says about the join.
+     * The progress of the join according to one snapshot.
      *
      * @param hasRow whether this node has applied the log up to its own admission
-     * @param isAnswered whether a node with a quorum replicates to this one, or refuses it
+     * @param isAnswered whether a node with a quorum replicates to this node, or refuses it
      */
     record Progress(boolean hasRow, boolean isCaughtUp, boolean votes, boolean isAnswered) {
 

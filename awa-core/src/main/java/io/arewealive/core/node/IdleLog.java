@@ -6,11 +6,14 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** Logs that a node has jobs or leader tasks and cannot run them. Called from one thread. */
+/** Logs warnings while a node has jobs or leader tasks but cannot run them. Called from one thread. */
 final class IdleLog {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** Longer than a cluster takes to form again after all its instances have stopped. */
+    /**
+     * The delay before the first warning. It is longer than a cluster takes to form again after all its instances have
+     * stopped.
+     */
     private static final Duration FIRST_WARNING = Duration.ofSeconds(30);
 
     private static final Duration REPETITION = Duration.ofMinutes(10);

@@ -35,7 +35,10 @@ record KeySource(AwaConfig config, InstantSource wallClock) {
         }
     }
 
-    /** Returns the keys in the table, and creates them if it has none. While the node runs, a file holds a copy without the password. */
+    /**
+     * Returns the keys in the discovery table, and creates them if the table has none. While the node runs, a copy of
+     * the keystore is kept in a file; its password is not written to disk.
+     */
     ClusterKeys openDatabase(DiscoveryTable table, Optional<Path> dataDirectory, CloseSequence closeSequence) {
         try {
             Path file = dataDirectory.isPresent()

@@ -55,7 +55,11 @@ record MachineSetup(
                 false);
     }
 
-    /** @param hasReceivers tells whether this node has an alert receiver at the moment */
+    /**
+     * Returns the setup of the state machine.
+     *
+     * @param hasReceivers tells whether this node currently has an alert receiver
+     */
     NodeSetup setup(Node self, DataDirectory data, BooleanSupplier hasReceivers) {
         return new NodeSetup(
                 self,
@@ -99,7 +103,10 @@ record MachineSetup(
                         data.stateFiles().lineage()));
     }
 
-    /** Without any setting of the cluster, this node may use {@linkplain LeaseTimes its own lease}. */
+    /**
+     * Returns the discovery timeout under the given cluster-wide settings. If there are no such settings, this node may
+     * be using {@linkplain LeaseTimes its own lease}, so its own timeout applies if that is longer.
+     */
     private Duration discoveryTimeout(Map<String, String> settings) {
         Duration agreed =
                 ClusterSettings.apply(config, settings).start().discovery().timeout();
@@ -118,7 +125,7 @@ record MachineSetup(
         }
         if (config.usesAnyPort()) {
             return new NodeSetup.FirstWait(
-                    Duration.ZERO, Duration.ZERO); // no cluster knows a port that was just chosen
+                    Duration.ZERO, Duration.ZERO); // no existing cluster knows a port that was just chosen
         }
         return new NodeSetup.FirstWait(timing().firstConnection(), timing().firstMessage());
     }

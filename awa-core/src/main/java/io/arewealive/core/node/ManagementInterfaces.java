@@ -40,8 +40,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Opens and closes the management interfaces of a node. One that cannot be opened is reported, and the node continues; only the launcher refuses
- * to start. An embedded node tries again while the cause can pass, as when the previous instance on its host still has the port.
+ * Opens and closes the management interfaces of a node. If an interface cannot be opened, an embedded node reports that
+ * and continues, whereas the launcher may refuse to start. An embedded node keeps retrying if the cause may be
+ * temporary, for example when the previous instance on its host still holds the port.
  */
 final class ManagementInterfaces implements AutoCloseable {
 
@@ -60,7 +61,7 @@ final class ManagementInterfaces implements AutoCloseable {
         this.delayed = new DelayedInterfaces(statusAssembler, threads, clock, this::retry);
     }
 
-    @SuppressWarnings("deprecation") // it also serves extensions of the former type
+    @SuppressWarnings("deprecation") // also serves extensions that use FaceContext
     private record Context(
             String interfaceName,
             Awa awa,
@@ -145,7 +146,10 @@ final class ManagementInterfaces implements AutoCloseable {
                 .thenRun(threads.reportingFailures("the opening of " + extension.name(), thread::start));
     }
 
-    /** The node may have been closed or reconfigured meanwhile. */
+    /**
+     * Opens an interface if it is enabled and not open yet. The state is checked here, because the node may have been
+     * closed or reconfigured since the call was scheduled.
+     */
     private synchronized void openIfEnabled(NodeExtension extension) {
         Context context = contexts.get(extension);
         if (context != null && context.config().isEnabled(extension) && !opened.containsKey(extension)) {
@@ -159,7 +163,10 @@ final class ManagementInterfaces implements AutoCloseable {
         }
     }
 
-    /** Reopens the interfaces whose settings have changed. One whose new settings are invalid continues with its previous ones. */
+    /**
+     * Reopens the interfaces whose settings have changed. An interface whose new settings are invalid continues with
+     * its previous settings.
+     */
     synchronized void reconfigure(SharedSettings shared, Map<String, String> cluster) {
         AwaConfig config = shared.apply(cluster);
         logMissingModules(config);
@@ -187,7 +194,10 @@ final class ManagementInterfaces implements AutoCloseable {
                         .toList());
     }
 
-    /** This is no problem in the status, because a cluster may enable SNMP for its servers only. */
+    /**
+     * Logs a warning for each interface that the cluster enables but whose module is missing on this node. This is not
+     * a problem in the status, because a cluster may enable SNMP for its servers only.
+     */
     private void logMissingModules(AwaConfig config) {
         List<ConfigProblem> missing = MissingModules.enabledByCluster(config);
         if (!missing.equals(missingModules)) {
@@ -203,7 +213,10 @@ final class ManagementInterfaces implements AutoCloseable {
                 .collect(Collectors.toMap(key -> key, config::setting));
     }
 
-    /** Returns the context with which the interface is open afterwards. */
+    /**
+     * Reopens an interface with the next context, and falls back to the previous context if that fails. Returns the
+     * context that applies afterwards.
+     */
     private Context reopen(NodeExtension extension, Context previous, Context next, List<String> problems) {
         for (Context context : List.of(next, previous)) {
             close(extension);
@@ -223,8 +236,8 @@ final class ManagementInterfaces implements AutoCloseable {
     }
 
     /**
-     * Opens a management interface. A {@link StartException} or {@link ConfigException} prevents the start of the launcher; other failures are
-     * reported in the status.
+     * Opens a management interface. In the launcher, a {@link StartException} or {@link ConfigException} aborts
+     * startup. All other failures are reported in the status.
      */
     synchronized void open(NodeExtension extension, ExtensionContext context) {
         try {
@@ -283,7 +296,7 @@ final class ManagementInterfaces implements AutoCloseable {
     @Override
     public void close() {
         closeAll();
-        delayed.awaitEnd(); // without the lock, for which its thread may be waiting
+        delayed.awaitEnd(); // outside the lock, which the retry thread may be waiting for
     }
 
     private synchronized void closeAll() {

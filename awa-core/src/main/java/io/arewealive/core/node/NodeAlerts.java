@@ -23,7 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs the {@link AlertController}. It has a thread of its own, because a loop that hangs or has failed is one of the problems to report. Thread-safe. */
+/**
+ * Runs the {@link AlertController} on a dedicated thread, because a hung or failed loop is one of the problems to
+ * report. Thread-safe.
+ */
 final class NodeAlerts implements AutoCloseable {
     private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration DRAIN_INTERVAL = Duration.ofMillis(100);
@@ -58,7 +61,10 @@ final class NodeAlerts implements AutoCloseable {
         this.thread = threads.restarting("awa-alerts-" + threads.node(), this::run);
     }
 
-    /** Call this when the management interfaces are open, so that the list of receivers is stored only once. */
+    /**
+     * Starts the alert thread. Must be called after the management interfaces are open, so that the list of receivers
+     * is stored only once.
+     */
     void start() {
         thread.start();
     }
@@ -102,7 +108,10 @@ final class NodeAlerts implements AutoCloseable {
         }
     }
 
-    /** Reports what has failed during the stop, and stores what was delivered last, which another node would repeat. */
+    /**
+     * Keeps evaluating for a short time while the node closes. This reports failures that occurred during the stop, and
+     * stores the last deliveries, which another node would otherwise repeat.
+     */
     private void drain(AlertController controller) throws InterruptedException {
         long endNanos = threads.nowNanos() + DRAIN_TIMEOUT.toNanos();
         wakeUps.drainPermits();
@@ -113,7 +122,7 @@ final class NodeAlerts implements AutoCloseable {
         configured.forEach(ConfiguredReceiver::close);
     }
 
-    /** Returns false if the time has come. */
+    /** Waits for a wake-up. Returns false if the deadline was reached first. */
     private boolean awaitWakeUp(long endNanos) throws InterruptedException {
         long leftNanos = endNanos - threads.nowNanos();
         boolean isWoken = leftNanos > 0 && wakeUps.tryAcquire(leftNanos, TimeUnit.NANOSECONDS);
@@ -126,9 +135,9 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     /**
-     * Sends a test message, and returns a report for people.
+     * Sends a test message to a receiver, and returns a human-readable report.
      *
-     * @throws RejectedException if that fails
+     * @throws RejectedException if the receiver is unknown or the delivery fails
      */
     String test(String name) {
         ConfiguredReceiver receiver = configured.stream()
@@ -153,6 +162,6 @@ final class NodeAlerts implements AutoCloseable {
         isClosed = true;
         wakeUps.release();
         Threads.join(thread, CLOSE_TIMEOUT);
-        thread.interrupt(); // if it keeps failing, it would be restarted
+        thread.interrupt(); // a thread that keeps failing would otherwise be restarted
     }
 }

@@ -55,8 +55,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Assembles a node from its components, starts and closes it. The only class that reads clocks and creates random seeds. It makes no other
- * decisions.
+ * Assembles a node from its components, starts it and closes it. This is the only class that reads the system clocks
+ * and creates random seeds; it makes no other decisions.
  */
 final class NodeAssembly {
 
@@ -120,7 +120,7 @@ final class NodeAssembly {
         }
     }
 
-    /** Components are closed in the reverse order of their creation. */
+    /** Creates and starts the components. They are later closed in the reverse order of their creation. */
     private Awa assemble() {
         var opened = new NodeResources(env, replacements);
         var running = new NodeRuntime(env, opened);
@@ -214,7 +214,10 @@ final class NodeAssembly {
         }
     }
 
-    /** Returns what keeps a node on loopback. An embedded node with keys listens there only if {@code awa.bind} says so. */
+    /**
+     * Returns the settings that must change so that the node does not listen only on loopback. An embedded node with
+     * keys listens on loopback only if {@code awa.bind} says so.
+     */
     private static String settingsForOtherHosts(boolean hasKeys, boolean hasDiscovery) {
         if (hasKeys) {
             return "awa.bind to another address";
@@ -244,7 +247,7 @@ final class NodeAssembly {
                 .map(present -> new KeyRenewal(present, requests, nodes));
     }
 
-    /** Returns the directory for the marker files of the shell process that stops packages. */
+    /** Returns the directory for the stop supervisor's marker files. */
     private Path markerDirectory(DataDirectory data) {
         return data.path()
                 .map(directory -> directory.resolve("run").resolve("packages"))

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What all components of one node share.
+ * The configuration and facilities that all components of one node share.
  *
  * @param nanos the monotonic clock
  * @param closeSequence closes the components in the reverse order of their creation

@@ -48,7 +48,7 @@ import java.util.function.BooleanSupplier;
 /** Creates the state machine of a node, the loop that runs it, and the threads that execute its effects. */
 final class NodeRuntime {
 
-    /** How long a node tries to catch up with its cluster before it opens its SQL database. */
+    /** How long a node tries to catch up with its cluster before it opens its SQL store. */
     private static final Duration STORE_DELAY = Duration.ofSeconds(5);
 
     private final NodeEnvironment env;
@@ -244,25 +244,32 @@ final class NodeRuntime {
         snapshotListeners.add(listener);
     }
 
-    /** Measures the clock lag while the other nodes are still known, so that the discovery table gets the time of the stop in cluster time. */
+    /**
+     * Measures how far this node's clock is behind the cluster time, while the other nodes are still known. The stop
+     * time in the discovery table is corrected by this lag.
+     */
     void measureClockLag() {
         clockLagMillis =
                 Math.max(0, MajorityClock.offsetMillis(snapshots.latest().status()));
     }
 
     /**
-     * Handles a failure of the loop, after which this node can neither lead nor vote nor respond. Closes the channel so that other nodes
-     * notice immediately, as if the process had ended, and publishes the reason to local callers. May be called again if it fails.
+     * Handles a failure of the loop, after which this node cannot lead, vote or respond. Closes the channel so that
+     * other nodes notice immediately, as if the process had exited, and publishes the reason to local callers. May be
+     * called again if this method itself fails.
      */
     void loopFailed(Throwable failure) {
         env.lifecycle().failed();
-        env.calls().close(); // before the mailbox, whose rejections count as overload
+        env.calls().close(); // before the mailbox, whose rejections would count as overload
         env.mailbox().close();
         snapshots.publish(FallbackStatus.failed(snapshots.latest(), failure));
         opened.channel().close();
     }
 
-    /** A first node opens its database at once, because it waits for an existing cluster anyway. */
+    /**
+     * Returns how long to delay opening the SQL store. A first node opens the store immediately, because it has to wait
+     * for contact from an existing cluster anyway.
+     */
     private Duration storeDelay(boolean hasCluster) {
         return hasCluster || !config.start().join().isEmpty() ? STORE_DELAY : Duration.ZERO;
     }

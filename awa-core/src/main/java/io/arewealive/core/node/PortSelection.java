@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 
 /** Selects the port on which a node listens. */
 record PortSelection(AwaConfig config, Optional<Path> dataDirectory) {
-    /** Opens the channel on the first candidate that is free. Another instance may take a port at any moment, so only binding decides. */
+    /**
+     * Opens the channel on the first candidate port that is free. Each port is tested by binding it, because another
+     * instance may take a port at any moment.
+     */
     <T> T open(Function<ChannelOptions.Listen, T> opener) {
         String bind = config.network().bind();
         if (config.identity().port().isPresent()) {
@@ -40,7 +43,7 @@ record PortSelection(AwaConfig config, Optional<Path> dataDirectory) {
                 bind, config.usesAnyPort() ? anyFreePort() : ChannelOptions.DEFAULT_PORT, false));
     }
 
-    /** Returns the port of the previous start, which other nodes know. */
+    /** Returns the port from the previous startup, which other nodes already know. */
     private Optional<Integer> previousPort() {
         return dataDirectory
                 .map(LastStart::read)
@@ -50,7 +53,11 @@ record PortSelection(AwaConfig config, Optional<Path> dataDirectory) {
                 .filter(port -> port <= 65_535);
     }
 
-    /** Returns the ports at which the other nodes of a bootstrap list expect this one. A name for all instances may not include it yet. */
+    /**
+     * Returns the ports on which the other nodes of a bootstrap list expect this node. If all listed addresses have the
+     * same port, that port is used without a host check, because a DNS name for all instances may not include this node
+     * yet.
+     */
     private Stream<Integer> listedPorts() {
         List<HostPort> listed = config.start().bootstrapsTogether() && !config.usesAnyPort()
                 ? config.start().join()

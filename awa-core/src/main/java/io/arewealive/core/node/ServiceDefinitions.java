@@ -53,7 +53,11 @@ final class ServiceDefinitions implements DefinitionSource {
     private SortedMap<String, StoredRecord<Map<String, String>>> read = Collections.emptySortedMap();
     private List<ServiceDefinition> stored = List.of();
 
-    /** @param probeContext the resources of this node that probes may use */
+    /**
+     * Creates a reader of definitions.
+     *
+     * @param probeContext the resources of this node that probes may use
+     */
     ServiceDefinitions(Threads threads, AwaConfig config, ProbeTypes kinds, ProbeContext probeContext) {
         this.threads = threads;
         this.probeTypes = kinds;
@@ -62,7 +66,10 @@ final class ServiceDefinitions implements DefinitionSource {
                 Units.duration(config.setting("awa.heartbeat.interval").orElse(DEFAULT_INTERVAL));
     }
 
-    /** Returns whether the machine with a name may stop without a request. */
+    /**
+     * Returns a test for whether the named machine is expected to stop without a request, according to
+     * {@code awa.heartbeat.may-stop}.
+     */
     static Predicate<String> mayStop(AwaConfig config) {
         List<String> names = List.of(
                 config.setting("awa.heartbeat.may-stop").orElse("").strip().split("\\s*,\\s*", -1));
@@ -90,8 +97,8 @@ final class ServiceDefinitions implements DefinitionSource {
                 try {
                     now.add(service(ServiceSettings.forAllNodes(name, settings)));
                 } catch (IllegalArgumentException e) {
-                    // written by another version, or this node does not support the probe
-                } catch (Throwable e) { // thrown by the provider of the probe
+                    // Skip it: the definition was written by another version, or this node does not support the probe.
+                } catch (Throwable e) { // thrown by the probe's provider
                     threads.failed("the definition of service " + name, "is skipped", e);
                 }
             }));

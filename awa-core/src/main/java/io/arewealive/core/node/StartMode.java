@@ -59,7 +59,7 @@ final class StartMode {
         this.wallMillis = wallMillis;
     }
 
-    /** Returns the cluster of this node; empty if it has neither bootstrapped nor joined one yet. */
+    /** Returns the id of this node's cluster; empty if the node has neither bootstrapped nor joined a cluster yet. */
     Optional<UUID> cluster(Wording wording) {
         Optional<UUID> known = data.identity().clusterId();
         if (known.isPresent() && config.start().first()) {
@@ -88,7 +88,10 @@ final class StartMode {
         }
     }
 
-    /** Returns the failure with a note that the address originates from a previous start, if it is not configured now. */
+    /**
+     * Adds a note to a failure if the node's address comes from a previous startup instead of the current
+     * configuration.
+     */
     StartException withPreviousAddress(StartException failure) {
         List<String> previous = config.previousAddress();
         return previous.isEmpty()
@@ -105,7 +108,10 @@ final class StartMode {
                         failure);
     }
 
-    /** Returns the address to which this node's host name resolved at the previous start; empty if the host name was different. */
+    /**
+     * Returns the address to which this node's host name resolved at the previous startup; empty if the host name was
+     * different.
+     */
     Optional<String> previousAddress() {
         Map<String, String> last = data.path().map(LastStart::read).orElse(Map.of());
         return Optional.ofNullable(last.get(LastStart.ADDRESS))
@@ -113,7 +119,10 @@ final class StartMode {
                 .filter(address -> address.matches("[0-9a-fA-F.:]+")); // a host name would require a lookup
     }
 
-    /** Returns the current address of this node's host name. The lookup is still cached. */
+    /**
+     * Returns the current address of this node's host name, or the previous address if the name cannot be resolved. The
+     * result of the lookup is still cached at this point.
+     */
     private Optional<String> address() {
         try {
             List<String> peers =
@@ -126,7 +135,7 @@ final class StartMode {
         }
     }
 
-    /** Stores the settings of this start as defaults for the next one. */
+    /** Stores the settings of this startup as defaults for the next startup. */
     void storeSettings(int port) {
         Map<String, String> settings = new TreeMap<>(config.valuesForNextStart());
         if (config.identity().port().isEmpty()) {

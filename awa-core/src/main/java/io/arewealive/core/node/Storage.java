@@ -37,7 +37,11 @@ final class Storage implements AutoCloseable {
     private final Optional<DiscoveryTable> discoveryTable;
     private final SameNameClusters sameName;
 
-    /** @param needsDatabase whether the quorum may depend on a request of this node */
+    /**
+     * Creates the connections and the discovery table that the configuration requires.
+     *
+     * @param needsDatabase tells whether the quorum may depend on a database request of this node
+     */
     Storage(
             AwaConfig config,
             AwaProvider.Plan plan,
@@ -77,7 +81,7 @@ final class Storage implements AutoCloseable {
         return discoveryTable;
     }
 
-    /** Returns the problems with the pools and the database of the application. */
+    /** Returns the problems with the application's connection pools and database. */
     Stream<Problem> problems() {
         return Stream.concat(connections().flatMap(each -> each.problem().stream()), sameName.problem().stream());
     }
@@ -92,7 +96,7 @@ final class Storage implements AutoCloseable {
         connections().forEach(HostConnections::close);
     }
 
-    /** Returns what opens the tie-breaker, if there is one. */
+    /** Returns a supplier that opens the tie-breaker, if there is a tie-breaker. */
     Optional<Supplier<TieBreaker>> tieBreaker() {
         return configuredTieBreaker()
                 .or(() -> discoveryTable().<Supplier<TieBreaker>>map(table -> () -> TieBreakers.in(table)));
@@ -110,7 +114,7 @@ final class Storage implements AutoCloseable {
         });
     }
 
-    /** Creates the copy of the node table and the events for SQL. */
+    /** Creates the SQL store, which holds a copy of the node table and the events. */
     TableStore openStore(DataDirectory data) {
         return TableStores.at(
                 switch (config.place().store()) {
@@ -130,7 +134,7 @@ final class Storage implements AutoCloseable {
                 });
     }
 
-    /** Returns how long events are kept there, with these cluster-wide settings. */
+    /** Returns the event retention of the SQL store under the given cluster-wide settings. */
     StoreWriter.Retention retention(Map<String, String> settings) {
         var kept = ClusterSettings.apply(config, settings).retention().events();
         return new StoreWriter.Retention(kept.age(), kept.count());

@@ -19,7 +19,11 @@ public final class TestHooks {
     private volatile Runnable crash = () -> {};
     private volatile Consumer<Runnable> evaluation = Runnable::run;
 
-    /** @param isReachable whether a message of this sender arrives; asked for each message */
+    /**
+     * Creates the hooks for one node.
+     *
+     * @param isReachable tests whether messages from a sender are delivered; called for each message
+     */
     public TestHooks(Predicate<NodeId> isReachable) {
         this.isReachable = isReachable;
     }

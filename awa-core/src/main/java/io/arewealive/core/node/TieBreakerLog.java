@@ -8,15 +8,18 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Logs problems with the tie-breaker of a two-node cluster. A node that decides nothing for that reason is usually diagnosed by its log.
- * Called from one thread.
+ * Logs problems with the tie-breaker of a two-node cluster, because operators usually look in the log when such a
+ * problem blocks a node. Called from one thread.
  */
 final class TieBreakerLog {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** While two nodes restart, each waits for the other for a while. */
+    /**
+     * How long after startup nothing is logged unless there has been a quorum. While two nodes restart, each normally
+     * waits for the other for a while.
+     */
     private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final String node;
@@ -32,7 +35,10 @@ final class TieBreakerLog {
         this.startNanos = nanos.getAsLong();
     }
 
-    /** Logs a change. If the text of the same problem changes, it is logged at most once a minute. */
+    /**
+     * Logs when a tie-breaker problem appears or is resolved. If only the text of the problem changes, it is logged at
+     * most once a minute.
+     */
     void update(ClusterStatus status) {
         hasHadQuorum |= status.quorum();
         if (!hasHadQuorum && nanos.getAsLong() - startNanos < START_NANOS) {

@@ -40,8 +40,9 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
     }
 
     /**
-     * Submits a command and waits for its outcome. An id that was not created by {@link #newCommandId}, such as that of a client of an
-     * older version, prevents a second execution only as long as the command's outcome is stored.
+     * Submits a command and waits for its outcome. If the id was not created by {@link #newCommandId}, for example
+     * because it comes from an older client, it prevents a second execution only as long as the command's outcome is
+     * stored.
      */
     public Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
@@ -49,7 +50,7 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
         Duration left = calls.startup().await(timeout);
         Outcome outcome = send(id, command, left);
         if (isEarlyId && outcome instanceof Outcome.Unknown unknown && unknown.forgotten()) {
-            return send(newCommandId(), command, left); // no attempt with the former id is ever applied
+            return send(newCommandId(), command, left); // safe, because no attempt with the old id is ever applied
         }
         return outcome;
     }

@@ -27,7 +27,7 @@ public class CoreCluster implements Cluster {
     private static final Duration MAX_STATUS_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The components from which it reads. */
+    /** The components from which the cluster API reads. */
     public record Sources(
             SnapshotHolder snapshots,
             StatusAssembler statusAssembler,
@@ -130,7 +130,7 @@ public class CoreCluster implements Cluster {
         return new CommandDispatcher(sources.dispatch(), settings(), operations(), commands.wording()).answer(json);
     }
 
-    /** Returns what operations on services, actions and checks need. */
+    /** Returns the context for operations on services, actions and checks. */
     final OperationContext operations() {
         CommandDispatcher.CommandContext node = sources.dispatch();
         var updates = new RecordUpdates(

@@ -61,8 +61,9 @@ public final class CoreEvents implements Events {
     }
 
     /**
-     * The replicated state also has the events from before this start, which are not published again. The bus has those that are newer than the
-     * snapshot, unless they belong to an earlier epoch.
+     * Returns the cluster events in memory that follow the given number. The replicated state also has the events from
+     * before this startup, which are not published again. Events that are newer than the snapshot come from the bus,
+     * unless they belong to an earlier epoch.
      */
     private List<Event> recentOfCluster(long number) {
         NodeSnapshot snapshot = snapshots.latest();

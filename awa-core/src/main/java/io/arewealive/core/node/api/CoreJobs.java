@@ -9,7 +9,7 @@ import io.arewealive.failover.JobOperation;
 import io.arewealive.failover.Jobs;
 import java.time.Duration;
 
-/** Implements the operations on jobs of the public API. */
+/** Implements the job operations of the public API. */
 record CoreJobs(RecordChanges changes, JobController local, SnapshotHolder snapshots) implements Jobs {
     @Override
     public CommandId newCommandId() {

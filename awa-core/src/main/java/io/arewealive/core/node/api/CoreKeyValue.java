@@ -36,14 +36,19 @@ public final class CoreKeyValue implements KeyValue {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-    /** The components from which it reads. */
+    /** The components from which the key-value API reads. */
     public record Sources(SnapshotHolder snapshots, KeyHistory history, KeyWatches watches, LongSupplier nanos) {}
 
     private final Sources sources;
     private final CommandSubmitter commands;
     private final boolean isByOperator;
 
-    /** @param isByOperator whether writes to the records of leaderships, locks and schedules are allowed */
+    /**
+     * Creates the key-value API for one author.
+     *
+     * @param isByOperator whether writes to the {@link ReservedKeys}, such as the records of leaderships, locks and
+     *     jobs, are allowed
+     */
     CoreKeyValue(Sources sources, CommandSubmitter commands, boolean isByOperator) {
         this.sources = sources;
         this.commands = commands;

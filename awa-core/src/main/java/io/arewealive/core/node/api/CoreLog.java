@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Implements the replicated log of the public API. Combines the published snapshot with the statistics of the log files. */
 public final class CoreLog implements Log {
 
-    /** The components from which it reads. */
+    /** The components from which the log API reads. */
     public record Sources(SnapshotHolder snapshots, Backups backups, Supplier<LogDisk> disk, LongSupplier nanos) {}
 
     private final Sources sources;

@@ -26,11 +26,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Implements the monitoring of the public API. */
-@SuppressWarnings("deprecation") // it also serves callers of the former names
+@SuppressWarnings("deprecation") // also serves callers of the deprecated names
 public record CoreMonitoring(Registries registries, OperationContext operations, Wording wording)
         implements Monitoring, Heartbeat {
 
-    /** Where this node keeps what its application adds. */
+    /** The registries for the services, change handlers and probe types that the application adds to this node. */
     public record Registries(ServiceMonitor services, Workers workers, ProbeTypes probeTypes) {}
 
     @Override

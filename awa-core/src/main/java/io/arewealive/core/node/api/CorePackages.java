@@ -9,7 +9,7 @@ import io.arewealive.node.Node;
 import java.time.Duration;
 import java.util.Map;
 
-/** Implements the operations on packages of the public API. */
+/** Implements the package operations of the public API. */
 record CorePackages(RecordChanges changes) implements Packages {
 
     @Override

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The effective settings: the node's own configuration, combined with the cluster-wide settings. Recalculated when these change.
- * Thread-safe.
+ * The effective settings: the node's own configuration, combined with the cluster-wide settings. They are recalculated
+ * when the cluster-wide settings change. Thread-safe.
  */
 public final class EffectiveSettings {
 
@@ -18,7 +18,7 @@ public final class EffectiveSettings {
     private final SnapshotHolder snapshots;
     private volatile Combined combined;
 
-    /** The effective settings that result from certain cluster-wide settings. */
+    /** The cached effective settings, and the cluster-wide settings from which they were calculated. */
     private record Combined(Map<String, String> cluster, List<Setting> settings) {}
 
     public EffectiveSettings(AwaConfig own, SnapshotHolder snapshots) {
@@ -27,7 +27,7 @@ public final class EffectiveSettings {
         this.combined = combined(clusterWide());
     }
 
-    /** Returns the cluster-wide settings that are not the default. */
+    /** Returns the cluster-wide settings that differ from their defaults. */
     Map<String, String> clusterWide() {
         return snapshots.latest().settings();
     }

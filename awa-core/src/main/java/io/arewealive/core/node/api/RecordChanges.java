@@ -37,14 +37,17 @@ record RecordChanges(
     }
 
     /**
-     * Applies a change and returns its outcome. The first attempt has the given command id; further ones, after a conflict with another client,
-     * have ids of their own.
+     * Applies a change and returns its outcome. The first attempt uses the given command id. Retries after a conflict
+     * with another client use new ids.
      */
     Outcome apply(CommandId commandId, Duration timeout, Request request) {
         return apply(commandId, timeout, current -> true, request);
     }
 
-    /** The same, after waiting within the timeout until the records show the caller's earlier calls. */
+    /**
+     * Like {@link #apply(CommandId, Duration, Request)}, but first waits, within the timeout, until {@code isCurrent}
+     * confirms that the records reflect the caller's earlier calls.
+     */
     Outcome apply(CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
         CommandSubmitter.requireTimeout(timeout);
         StartupWait startup = commands.calls().startup();

@@ -57,8 +57,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles the status that this node publishes: the snapshot of the loop, and the problems that the loop cannot report, which are those of
- * management interfaces, threads, and a loop that has not published for too long. Thread-safe.
+ * Assembles the status that this node publishes. It combines the loop's snapshot with the problems that the loop cannot
+ * report, such as problems of management interfaces and threads, or a loop that has not published for too long.
+ * Thread-safe.
  */
 public final class StatusAssembler {
 
@@ -82,19 +83,32 @@ public final class StatusAssembler {
     private volatile @Nullable Leaderships lastLeaderships;
     private volatile @Nullable ShownStatus lastShown;
 
-    /** A status as {@link ShownProblems} shows it, and its sources. Callers rely on getting the same object while nothing changes. */
+    /**
+     * The cached result of {@link ShownProblems}, and its inputs. Callers rely on getting the same object while nothing
+     * changes.
+     */
     private record ShownStatus(ClusterStatus observed, RecordSnapshot records, ClusterStatus shown) {}
 
-    /** The rows of the leaderships and their sources. Predicting their successors takes longer than the rest of a status. */
+    /**
+     * The cached leadership rows, and their inputs. They are cached because predicting the successors takes longer than
+     * the rest of a status.
+     */
     private record Leaderships(RecordSnapshot records, ClusterStatus status, List<LeadershipStatus> rows) {}
 
-    /** A status before and after the additions. As long as nothing changes, the same object is returned. */
+    /**
+     * A cached status before and after problems and sections were added, so that the same object is returned while
+     * nothing changes.
+     */
     private record AssembledStatus(
             @Nullable ClusterStatus plain,
             List<Problem> added,
             @Nullable ClusterStatus shown) {}
 
-    /** @param wall the current time, to detect expired records */
+    /**
+     * Creates an assembler for one node.
+     *
+     * @param wall returns the current time, to detect expired records
+     */
     public StatusAssembler(
             SnapshotHolder snapshots,
             ReplicatedRecords records,
@@ -111,7 +125,7 @@ public final class StatusAssembler {
         this.services = new ServiceSection(wall);
     }
 
-    /** Sets the sources of this node's drivers and of schedules that differ from those of other nodes. */
+    /** Sets the sources of this node's driver statuses and of its schedule conflicts with other nodes. */
     public void setSources(Supplier<List<DriverStatus>> source, Supplier<Map<String, String>> conflicts) {
         drivers = source;
         scheduleConflicts = conflicts;
@@ -136,14 +150,14 @@ public final class StatusAssembler {
         return shown(snapshots.latest().status(), ofAge());
     }
 
-    /** Returns the complete status for one that the loop has just provided. */
+    /** Completes a status that the loop has just returned. */
     public ClusterStatus assemble(ClusterStatus answered) {
         return shown(answered, new ArrayList<>());
     }
 
     /**
-     * Returns the status with the problems that this node observes, for one caller at a time. Jobs are the expensive part, so they are included
-     * only on the node that writes the alerts.
+     * Returns the status with the problems that this node observes, for the evaluation of alerts. Jobs are the
+     * expensive part, so they are included only on the node that writes the alerts. Must not be called concurrently.
      */
     public ClusterStatus forAlerts() {
         ClusterStatus status = snapshots.latest().status();
@@ -199,7 +213,7 @@ public final class StatusAssembler {
                         + ", or increase the heap at the next startup of " + viewer);
     }
 
-    /** Returns the sections of the status, and adds their problems. */
+    /** Returns the sections of the status, and adds their problems to {@code added}. */
     private Sections sections(
             ClusterStatus status, List<Problem> added, Function<RecordSnapshot, PacedJobs.Result> jobSource) {
         byInterface.values().forEach(added::addAll);
@@ -229,8 +243,9 @@ public final class StatusAssembler {
     }
 
     /**
-     * Returns the status with which the records of exclusive work are interpreted. While they cannot be updated, these records are as unreliable as
-     * without a quorum. The result is never published, because the quorum flag also controls claims, fencing and readiness.
+     * Returns the status to use when interpreting the records of exclusive work. While these records cannot be updated,
+     * they are as unreliable as without a quorum, so the result then shows no quorum. The result is never published,
+     * because the quorum flag also controls claims, fencing and readiness.
      */
     private static ClusterStatus forRecords(ClusterStatus status) {
         if (!WriteFailures.hasOutdatedRecords(status)) {
@@ -255,7 +270,7 @@ public final class StatusAssembler {
                 status.sections());
     }
 
-    @SuppressWarnings("ReferenceEquality") // as above
+    @SuppressWarnings("ReferenceEquality") // see shown()
     private ClusterStatus assemble(ClusterStatus status, List<Problem> added, Sections sections) {
         if (added.isEmpty() && sections.equals(status.sections())) {
             return status;
@@ -272,7 +287,10 @@ public final class StatusAssembler {
         return shown;
     }
 
-    /** Returns the wording for problems that stay as they are while the quorum comes and goes. */
+    /**
+     * Returns a wording that assumes a quorum, for problems whose text is not updated when the quorum is lost or
+     * regained.
+     */
     public Wording wording() {
         return new Wording(style, true);
     }
@@ -281,7 +299,10 @@ public final class StatusAssembler {
         return new Wording(style, status.quorum());
     }
 
-    /** Returns one part of the status. If that fails, it adds a critical problem, because the part may have contained one. */
+    /**
+     * Returns one part of the status. If computing the part fails, returns the fallback and adds a critical problem,
+     * because the part may have contained a critical problem.
+     */
     private <T> T part(String name, T fallback, List<Problem> added, Supplier<T> source) {
         try {
             return source.get();
@@ -297,7 +318,7 @@ public final class StatusAssembler {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // as above
+    @SuppressWarnings("ReferenceEquality") // see shown()
     private List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
         Leaderships known = lastLeaderships;
         if (known == null || known.records() != now || known.status() != status) {

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An operator's request that a node become a voter or cease to be one. Determines whether it is fulfilled, and if not, why.
+ * An operator's request to add a node to the voters or to remove it. Determines whether the request is fulfilled, and
+ * if not, why.
  *
  * @param node the node to change
- * @param wanted whether it should be a voter
+ * @param wanted whether the node should be a voter
  */
 record VoterPreference(NodeId node, boolean wanted) {
 

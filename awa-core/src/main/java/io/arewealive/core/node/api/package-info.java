@@ -1,4 +1,4 @@
-/** Implements the public API on the parts of a node. */
+/** Implements the public API on top of a node's components. */
 @NullMarked
 package io.arewealive.core.node.api;
 

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Recovers a cluster that has permanently lost its quorum: makes a stopped node continue alone. Reading the state changes nothing. The data
- * directory remains locked until this object is closed.
+ * Recovers a cluster that has permanently lost its quorum, by making a stopped node continue alone. Reading the state
+ * changes nothing. The data directory remains locked until this object is closed.
  */
 public final class ForcedRecovery implements AutoCloseable {
 
@@ -63,24 +63,24 @@ public final class ForcedRecovery implements AutoCloseable {
         return nameOf(survivor.identity().node());
     }
 
-    /** Returns the version of its node table. */
+    /** Returns the version of the node's copy of the node table. */
     public long version() {
         return survey.table().version();
     }
 
-    /** Returns the time of the latest change in its node table. */
+    /** Returns the time of the latest change in the node's copy of the node table. */
     public Optional<Instant> lastChange() {
         return survey.table().changes().since(Math.max(survey.table().changes().floor(), version() - 1), 1).stream()
                 .map(NodeChange::time)
                 .findFirst();
     }
 
-    /** Returns the epoch of its log. */
+    /** Returns the epoch of the node's log. */
     public long epoch() {
         return survivor.identity().epoch().number();
     }
 
-    /** Returns the names of the voters according to the latest membership in its log. */
+    /** Returns the names of the voters according to the latest membership in the node's log. */
     public List<String> voters() {
         return survey.voters().stream().map(this::nameOf).sorted().toList();
     }
@@ -112,7 +112,7 @@ public final class ForcedRecovery implements AutoCloseable {
         }
     }
 
-    /** Makes this node the only voter of a new epoch. Returns the path where the former log remains. */
+    /** Makes this node the only voter of a new epoch. Returns the path where the previous log is kept. */
     public Path recover(Instant now) {
         try {
             Path previous = survivor.log();
@@ -140,7 +140,7 @@ public final class ForcedRecovery implements AutoCloseable {
     private static void close(SurvivorDirectory survivor, Path directory) {
         try {
             survivor.close();
-            Ownership.transferToOwner(directory); // opening the directory creates a missing lock file
+            Ownership.transferToOwner(directory); // opening the directory may have created a lock file
         } catch (IOException e) {
             // the process is about to exit, which releases the lock
         }

@@ -62,16 +62,16 @@ public final class Restoration {
         return state.keys();
     }
 
-    /** Returns the names of the nodes whose maintenance continues at a time, each with its end. */
+    /** Returns the end of each node maintenance that is still active at the given time, keyed by node name. */
     public Map<String, Instant> maintenanceEnds(Instant time) {
         return state.maintenanceEnds(time);
     }
 
     /**
-     * Restores the backup into an empty directory, and reads it again as a starting server does. No node is started, because it would contact the
-     * nodes of the running cluster. May be called once, instead of {@link #into}.
+     * Restores the backup into an empty directory, and reads it back as a starting server would. No node is started,
+     * because it would contact the nodes of the running cluster. May be called once, instead of {@link #into}.
      *
-     * @throws BadBackupException if the directory does not contain everything afterwards
+     * @throws BadBackupException if the restored data differs from the backup
      */
     public void verify(Path directory, Instant now) throws IOException {
         into(directory, "verification", now);

@@ -1,4 +1,6 @@
-/** What an operator does with the data of a stopped node: restore a backup, and continue without the quorum. */
+/**
+ * Offline operations on the data of a stopped node: restoring a backup, and recovering from a permanently lost quorum.
+ */
 @NullMarked
 package io.arewealive.core.node.recovery;
 

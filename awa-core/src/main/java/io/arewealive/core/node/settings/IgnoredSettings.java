@@ -13,14 +13,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Warns once of each cluster-wide setting of this node's configuration that has no effect. Called from the loop only. */
+/**
+ * Logs one warning for each cluster-wide setting in this node's configuration that has no effect. Called from the loop
+ * only.
+ */
 public final class IgnoredSettings {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** The last node of a rollout sees its values adopted within this time. */
+    /**
+     * The delay before a warning. Within this time, the cluster adopts new values after the last node of a rollout has
+     * joined.
+     */
     private static final long DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /** A value that is adopted once all nodes have it is no cause for a warning during a deployment. */
+    /**
+     * How long after the join the warning is suppressed for a value that the cluster adopts once all nodes have it,
+     * because a deployment may still be in progress.
+     */
     private static final long DEPLOYMENT_NANOS = Duration.ofMinutes(15).toNanos();
 
     private final AwaConfig config;

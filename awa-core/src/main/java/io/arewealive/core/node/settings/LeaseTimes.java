@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Provides the lease timing according to the cluster-wide settings and the choice of this node. Thread-safe.
+ * Provides the lease timing according to the cluster-wide settings and this node's choice of a long lease. Thread-safe.
  *
- * <p>In a cluster with only defaults, earlier versions used each node's own lease. So that an upgrade does not shorten it, that continues until
- * {@link SettingsAdoption} has compared the nodes.
+ * <p>In a cluster with only default settings, nodes with older AWA versions each use the lease from their own
+ * configuration. So that an upgrade does not shorten that lease, this node does the same until {@link SettingsAdoption}
+ * has compared the nodes.
  */
 public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
@@ -44,8 +45,9 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     }
 
     /**
-     * Returns whether this node may choose a long lease under these cluster-wide settings. A lease of its own that the cluster has yet to adopt
-     * leaves the choice, or the node would have the short default during a rollout.
+     * Returns true if this node may choose a long lease under the given cluster-wide settings. A non-default lease in
+     * the node's own configuration does not prevent that until the cluster adopts it; otherwise the node would be left
+     * with the short default lease during a rollout.
      */
     public boolean leavesChoice(Map<String, String> cluster) {
         return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));
@@ -55,7 +57,10 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
         return !settings.containsKey(KEY) && !settings.containsKey(PROFILE_KEY);
     }
 
-    /** Returns whether a node with this configuration would use a lease of its own if it started now. */
+    /**
+     * Returns true if a node with this configuration would use its own lease instead of the cluster's lease if it
+     * started now.
+     */
     synchronized boolean isUndecided(NodeSnapshot snapshot) {
         hasSeenSettings |= !snapshot.settings().isEmpty();
         return !isOwnTheDefault
@@ -63,7 +68,10 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
                 && snapshot.keys().view().find(ReleaseValues.AGREED.key("")).isEmpty();
     }
 
-    /** Returns whether this node does. It does not if an operator has restored the defaults. */
+    /**
+     * Returns true if this node uses its own lease. Once the node has seen cluster-wide settings, it does not return to
+     * its own lease even if an operator restores the defaults.
+     */
     synchronized boolean usesOwnLease(NodeSnapshot snapshot) {
         return isUndecided(snapshot) && !hasSeenSettings;
     }

@@ -15,21 +15,28 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The cluster-wide settings in the configuration of an instance, or of all instances.
+ * The cluster-wide settings in the configuration of one instance, or the values on which all instances agree.
  *
- * @param hasDatabase whether they use a discovery table. Otherwise the values are only the {@linkplain LeaseTimes lease} and the minimum
- *     of instances, which stops no work: any other could be a forgotten line, and a shorter timeout could get hosts fenced
+ * @param hasDatabase whether the instances use a discovery table. Without one, the values include only the
+ *     {@linkplain LeaseTimes lease} and {@code awa.min-instances}, which stops no work. Any other value could be a
+ *     forgotten line in a configuration file, and a shorter timeout could get hosts fenced
  */
 record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
-    /** The values that all instances had when they last agreed. Only a difference from these is a change by a release. */
+    /**
+     * The record of the values that all instances had when they last agreed. Only a difference from these values counts
+     * as a change by a release.
+     */
     static final RecordType<ReleaseValues> AGREED = RecordType.in(
             "release-settings",
             (release, fields) -> fields.put("database", release.hasDatabase())
                     .putObject("values", each -> release.values().forEach(each::put)),
             fields -> new ReleaseValues(fields.flag("database"), texts(fields.object("values"))));
 
-    /** Stands for a value that was in use before, but on which the instances did not agree. */
+    /**
+     * The placeholder for a value that was already in use before the instances first agreed on it. Replacing the
+     * placeholder does not count as a change.
+     */
     private static final String UNKNOWN = "";
 
     ReleaseValues {
@@ -59,7 +66,11 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return fields.names().stream().collect(Collectors.toMap(name -> name, fields::text));
     }
 
-    /** Returns the former values for a cluster that has none, as after an upgrade: what it has stored and any instance states may be unchanged. */
+    /**
+     * Returns the assumed previous values for a cluster without an {@link #AGREED} record, as after an upgrade. A
+     * setting that the cluster has stored and that any instance also sets may be unchanged, so it is marked as
+     * {@link #UNKNOWN}.
+     */
     static ReleaseValues assumed(List<ReleaseValues> instances, Map<String, String> stored) {
         Map<String, String> values = new TreeMap<>();
         instances.forEach(each ->
@@ -67,7 +78,10 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return new ReleaseValues(true, values);
     }
 
-    /** Returns the former values, updated by those that all instances have. None is removed: a one-off command may run without any settings. */
+    /**
+     * Returns the previous values, updated with the values that all instances now have. No value is removed, because a
+     * one-off command may run without any settings.
+     */
     ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues previous) {
         Map<String, String> agreed = new TreeMap<>(previous.values);
         values.forEach((key, value) -> {
@@ -82,7 +96,7 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return other.values.entrySet().containsAll(values.entrySet());
     }
 
-    /** Returns the keys to adopt. */
+    /** Returns the keys to adopt, which are the keys whose values differ from a known previous value or are new. */
     Set<String> changedSince(ReleaseValues previous) {
         return values.keySet().stream()
                 .filter(key -> !UNKNOWN.equals(previous.values.get(key))

@@ -35,11 +35,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Applies the cluster-wide settings that a release of the application has changed, once all instances have them. A cluster in a database outlives
- * all releases, so its first one would otherwise decide for ever. Other clusters adopt only {@linkplain ReleaseValues two settings}.
+ * Applies the cluster-wide settings that a release of the application has changed, once all instances have the new
+ * values. A cluster in a database outlives all releases, so its first release would otherwise determine the settings
+ * forever. Clusters without a database adopt only {@linkplain ReleaseValues two settings}.
  *
- * <p>While the configuration of the Raft leader differs from {@link ReleaseValues#AGREED}, it asks all nodes for theirs whenever the nodes change.
- * It stores the settings first and the agreed values last, so that another leader can complete an adoption.
+ * <p>While the Raft leader's configuration differs from {@link ReleaseValues#AGREED}, the leader asks all nodes for
+ * their values whenever the nodes change. It stores the settings first and the agreed values last, so that another
+ * leader can complete an interrupted adoption.
  */
 public final class SettingsAdoption implements AutoCloseable {
 
@@ -47,7 +49,7 @@ public final class SettingsAdoption implements AutoCloseable {
     private static final String TOPIC = "awa.release-settings";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** The nodes are asked again after this time, because one may have restarted unnoticed. */
+    /** The nodes are asked again after this time, because a node may have restarted unnoticed. */
     private static final long REPEAT_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -65,7 +67,7 @@ public final class SettingsAdoption implements AutoCloseable {
     private volatile List<NodeId> compared = List.of();
     private volatile long repeatNanos;
 
-    /** The revision of the agreed values, if these include the values of this node. */
+    /** The revision of the agreed values for which this node has nothing to adopt; -1 if there is none yet. */
     private volatile long settledRevision = -1;
 
     public SettingsAdoption(
@@ -120,7 +122,10 @@ public final class SettingsAdoption implements AutoCloseable {
                 && (own.hasDatabase() ? isLeader : isUndecided || (isLeader && hasChangeable));
     }
 
-    /** A row that an operator has added for a future node has no configuration. */
+    /**
+     * Returns true if a node's configuration takes part in the comparison. This excludes witnesses, ephemeral nodes
+     * that have left, and rows that an operator has added for future nodes, which have no configuration.
+     */
     private static boolean isInstance(NodeStatus node) {
         return node.role() != Role.WITNESS
                 && node.state() != (node.lifetime() == Lifetime.EPHEMERAL ? NodeState.LEFT : NodeState.UNKNOWN);
@@ -144,7 +149,10 @@ public final class SettingsAdoption implements AutoCloseable {
         }
     }
 
-    /** Returns false if this has to be repeated. */
+    /**
+     * Compares the configurations of the nodes, and adopts the changed values that all nodes have. Returns false if the
+     * comparison must be retried.
+     */
     private boolean compare(List<NodeStatus> nodes) throws InterruptedException {
         Optional<KvEntry> entry = agreedEntry();
         Optional<ReleaseValues> previous = entry.flatMap(each -> ReleaseValues.AGREED.find("", each.value()))
@@ -192,7 +200,10 @@ public final class SettingsAdoption implements AutoCloseable {
         return answers;
     }
 
-    /** A value may be valid only after another one, so each success is followed by a new attempt for the refused ones. */
+    /**
+     * Stores this node's values for the given keys, and returns false if that must be retried. Refused values are tried
+     * again after each success, because a value may be valid only after another value has been set.
+     */
     private boolean adopt(Set<String> keys) throws InterruptedException {
         Set<String> open = new TreeSet<>(keys);
         Map<String, String> refusals = new TreeMap<>();
@@ -215,7 +226,10 @@ public final class SettingsAdoption implements AutoCloseable {
         return true;
     }
 
-    /** Those that determine the lease come first, because the first stored setting ends the use of a node's own lease. */
+    /**
+     * Returns the next key to adopt. The keys that determine the lease come first, because nodes stop using their own
+     * lease as soon as any setting is stored.
+     */
     private Optional<String> next(Set<String> open, Map<String, String> refusals) {
         Map<String, String> stored = snapshots.latest().settings();
         Set<String> different = ClusterSettings.overridden(config, stored).keySet();

@@ -16,7 +16,11 @@ public final class SharedSettingsWatch implements AutoCloseable {
     private final ElasticExecutor executor;
     private Map<String, String> seen = Map.of();
 
-    /** @param settings returns all settings in the replicated log */
+    /**
+     * Creates a watch.
+     *
+     * @param settings returns all settings in the replicated log
+     */
     public SharedSettingsWatch(
             Threads threads, Supplier<Map<String, String>> settings, Consumer<Map<String, String>> listener) {
         this.settings = settings;
@@ -36,7 +40,7 @@ public final class SharedSettingsWatch implements AutoCloseable {
             try {
                 executor.execute(() -> listener.accept(settings.get()));
             } catch (RejectedExecutionException e) {
-                // a waiting task will read the latest settings, or the node is closed
+                // Either a queued task will read the latest settings, or the node is closed.
             }
         }
     }

@@ -1,4 +1,4 @@
-/** How the cluster-wide settings and the configuration of a node affect each other while it runs. */
+/** Reconciles the cluster-wide settings with a node's own configuration while the node runs. */
 @NullMarked
 package io.arewealive.core.node.settings;
 
