@@ -242,9 +242,10 @@ final class NodeAssembly {
         Supplier<List<String>> nodes = () -> snapshots.latest().status().nodes().stream()
                 .map(NodeStatus::name)
                 .toList();
-        return opened.keys()
-                .filter(unused -> !config.start().discovery().keysInDatabase())
-                .map(present -> new KeyRenewal(present, requests, nodes));
+        if (config.start().discovery().keysInDatabase()) {
+            return Optional.empty();
+        }
+        return opened.keys().map(present -> new KeyRenewal(present, requests, nodes));
     }
 
     /** Returns the directory for the stop supervisor's marker files. */

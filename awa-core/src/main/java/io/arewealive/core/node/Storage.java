@@ -59,7 +59,7 @@ final class Storage implements AutoCloseable {
                 new HostConnections.Options(
                         allowsOwn, HostConnections.LIFETIME, subject, needsDatabase, dependence, config::masked));
         DiscoverySettings settings = config.start().discovery();
-        Optional<DataSource> discovery = plan.dataSource("awa.discovery").filter(unused -> settings.database());
+        Optional<DataSource> discovery = settings.database() ? plan.dataSource("awa.discovery") : Optional.empty();
         Optional<DataSource> tieBreaker = config.setting("awa.tie-breaker")
                 .filter("datasource"::equals)
                 .flatMap(unused -> plan.dataSource("awa.tie-breaker"));

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -136,9 +137,10 @@ public final class Participation implements Leadership {
             } else if (nanos.getAsLong() - previous.untilNanos() >= 0) {
                 notifyAll(); // a caller may have started to wait just before this late renewal
             }
-            call.filter(unused -> isWorkWaiting())
-                    .flatMap(slow -> slow.takeReport(nanos.getAsLong()))
-                    .ifPresent(report -> threads.failed("listener of " + name, report));
+            if (call.isPresent() && isWorkWaiting()) {
+                Optional<TimeoutException> overdue = call.get().takeReport(nanos.getAsLong());
+                overdue.ifPresent(report -> threads.failed("listener of " + name, report));
+            }
         }
     }
 

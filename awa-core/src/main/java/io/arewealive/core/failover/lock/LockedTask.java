@@ -88,7 +88,7 @@ public final class LockedTask {
 
     /** Returns the name of the lock if the task is still running and did not trigger the node's shutdown. */
     synchronized Optional<String> unfinished() {
-        return Optional.of(name).filter(any -> !hasEnded && !Threads.isWaitingForShutdown(caller));
+        return hasEnded || Threads.isWaitingForShutdown(caller) ? Optional.empty() : Optional.of(name);
     }
 
     synchronized void interrupt() {

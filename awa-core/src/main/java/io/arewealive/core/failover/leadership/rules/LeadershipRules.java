@@ -565,11 +565,14 @@ public final class LeadershipRules {
 
             wakeAt(nowNanos);
         } else if (leadership.takeRelease(nowNanos)) {
-            Optional<HeldLease> last = leadership
-                    .takeReason()
-                    .filter(any -> leadership.isHeldBy(held)
-                            && held.orElseThrow().holder().end().isEmpty())
-                    .map(why -> held.orElseThrow().ending(why));
+            Optional<String> reason = leadership.takeReason();
+            Optional<HeldLease> last = Optional.empty();
+            if (reason.isPresent() && leadership.isHeldBy(held)) {
+                HeldLease current = held.orElseThrow();
+                if (current.holder().end().isEmpty()) {
+                    last = Optional.of(current.ending(reason.get()));
+                }
+            }
             write(new LeadershipDecision.Release(
                     writes.nextNumber(), LeadershipWrites.TIMEOUT, leadership.name, leadership.token(), last));
         }
