@@ -6,7 +6,7 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.List;
 
-/** The problems of addresses that this node has assigned. */
+/** Reports faults of the virtual IP addresses that this node has assigned. */
 final class AddressProblems {
     private AddressProblems() {}
 

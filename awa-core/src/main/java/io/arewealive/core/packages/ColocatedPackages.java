@@ -11,14 +11,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Determines the next node for packages that run together with others. Only the node that runs the group is a candidate for them, and they
- * move with the group.
+ * Determines the next node for packages that must run together with other packages. Their own elections name no next
+ * node, because only the node that runs the group is a candidate for them. They move with the first package of the
+ * group.
  */
 public final class ColocatedPackages {
 
     private ColocatedPackages() {}
 
-    /** Returns the leaderships including the next node of such packages. */
+    /** Returns the leaderships, with the group's next node filled in for each colocated package that has none. */
     public static List<LeadershipStatus> next(RecordSnapshot records, List<LeadershipStatus> leaderships) {
         if (leaderships.stream().noneMatch(each -> PackageSection.isOfPackage(each.name()))) {
             return leaderships;

@@ -10,7 +10,10 @@ import io.arewealive.core.packages.rules.PackageDecision;
 import io.arewealive.core.packages.rules.StatusPhase;
 import io.arewealive.exec.Execution;
 
-/** The calls of a control that belong to no run of this node. */
+/**
+ * Executes the calls to a package's control that are not part of a run on this node: probes, searches for stray runs,
+ * stops of stray runs, and fencing.
+ */
 record ControlCalls(PackageControl control, PackageContext context) {
     private static final AsyncLogger LOG = AsyncLogger.of(ControlCalls.class);
 

@@ -3,7 +3,10 @@ package io.arewealive.core.packages;
 import io.arewealive.core.base.values.BoundedMap;
 import java.util.Set;
 
-/** The last reports of stop supervisors whose nodes have ended, each a single word. Thread-safe. */
+/**
+ * Remembers the digests of the secrets that other nodes' stop supervisors have sent as their final report, to prove a
+ * stop or to report a failed stop. Thread-safe.
+ */
 final class FinalReports {
 
     private static final int MAX_REPORTS = 256;

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The problems that follow from the {@link HostFacts} of the nodes that are not lost. */
+/**
+ * Derives problems from the {@link HostFacts} of the nodes that are not lost: network links that are down, and package
+ * files that differ.
+ */
 final class HostProblems {
     private HostProblems() {}
 

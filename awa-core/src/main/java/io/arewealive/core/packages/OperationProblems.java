@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports what an operator has requested for a package, and has not happened yet. */
+/** Reports the changes that an operator has requested for a package and that have not completed yet. */
 final class OperationProblems {
     private static final Duration USUAL_STOP = Duration.ofMinutes(5);
 

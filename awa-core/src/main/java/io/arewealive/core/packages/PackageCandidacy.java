@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The participation of this node in the election for a package. The loss of the leadership counts as handled, and its lease is released,
- * only when the package is stopped. Thread-safe.
+ * This node's candidacy in the election for a package. When this node loses the leadership, the listener callback
+ * blocks until the package is stopped, so that the lease is not released earlier. Thread-safe.
  */
 final class PackageCandidacy implements StoppableListener {
     private final StopSupervisorClient supervisors;
@@ -22,7 +22,7 @@ final class PackageCandidacy implements StoppableListener {
     private long token;
     private Optional<LeaderRecord> holder = Optional.empty();
 
-    /** Whether the rules have learned of the leadership, and may have started the package. */
+    /** True if the lease was passed to the rules, which may therefore have started the package. */
     private boolean isInUse;
 
     private boolean hasLeft;
@@ -37,7 +37,7 @@ final class PackageCandidacy implements StoppableListener {
         this.entered = entered;
         this.wakeUp = context.wakeUp();
         this.supervisors = context.supervisors().apply(definition);
-        var unused = supervisors.supervisor(); // its proof is part of the claim
+        var unused = supervisors.supervisor(); // the claim includes its exit proof
         this.guarded = context.leaderships()
                 .participateGuarded(
                         PackageController.LEADERSHIP + name,
@@ -67,20 +67,20 @@ final class PackageCandidacy implements StoppableListener {
         }
     }
 
-    /** Returns the leadership, which is then not released before {@link #settle}. */
+    /** Returns the lease if this node holds it. The lease is then not released until {@link #settle} is called. */
     synchronized Optional<LocalNode.Lease> takeLease() {
         Optional<LeaderRecord> usable = holder.filter(any -> !hasLeft);
         isInUse |= usable.isPresent();
         return usable.map(each -> new LocalNode.Lease(token, each, left()));
     }
 
-    /** Reports that the package is stopped. */
+    /** Reports that the package is stopped, which allows the lease to be released. */
     synchronized void settle() {
         isInUse = false;
         notifyAll();
     }
 
-    /** Returns for how long this node is certain to hold the package. */
+    /** Returns how much longer this node is guaranteed to hold the package's lease. */
     Duration left() {
         return guarded.left();
     }
@@ -97,7 +97,7 @@ final class PackageCandidacy implements StoppableListener {
         return entered.definition();
     }
 
-    /** Returns with what this node has joined the election; empty after {@link #leave}. */
+    /** Returns the definition and options with which this node joined the election; empty after {@link #leave}. */
     synchronized Optional<PackageDecision.Enter> entered() {
         return hasLeft ? Optional.empty() : Optional.of(entered);
     }

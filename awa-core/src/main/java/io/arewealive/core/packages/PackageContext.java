@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 /**
  * The services that all packages of this node share.
  *
- * @param supervisors returns the shell that stops packages with a definition
+ * @param supervisors returns the stop supervisor that is responsible for a package with the given definition
  * @param isOwnIncarnation see {@link LocalNode#isOwnIncarnation}
  * @param runs see {@link LocalNode#runs}
- * @param wakeUp has the rules evaluated soon
+ * @param wakeUp wakes the controller thread, so that it evaluates the rules
  */
 record PackageContext(
         Threads threads,

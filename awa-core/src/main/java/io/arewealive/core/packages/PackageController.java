@@ -38,12 +38,13 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * Manages the failover packages that this node can run: those that are defined in the cluster and for which this node has a control script,
- * or the right to assign their addresses. One thread evaluates the rules of all of them; scripts run on other threads.
+ * Manages the failover packages that this node can run. Such a package is defined in the cluster, and this node has
+ * either its control script or permission to assign its addresses. One thread evaluates the rules of all packages;
+ * scripts run on other threads.
  */
 public final class PackageController implements AutoCloseable {
 
-    /** The prefix of the leadership of a package, followed by the name of the package. */
+    /** The prefix of a package's leadership name. The package name follows it. */
     public static final String LEADERSHIP = PackageStatus.LEADERSHIP_PREFIX;
 
     private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -55,7 +56,10 @@ public final class PackageController implements AutoCloseable {
     private final Path keptRuns;
     private final StopSupervisorClient supervisor;
 
-    /** Frozen packages continue when others are stopped, so a separate shell stops them. */
+    /**
+     * A separate stop supervisor for packages with {@code quorum_loss=freeze}, which must keep running when the other
+     * packages are stopped.
+     */
     private final StopSupervisorClient frozenSupervisor;
 
     private volatile boolean closing;
@@ -65,7 +69,7 @@ public final class PackageController implements AutoCloseable {
     /** The packages that run on this node, with the definitions with which they were started. */
     private volatile Map<String, PackageDefinition> running = Map.of();
 
-    // used by the thread only
+    // The following fields are used only by the controller thread.
     private final PackageControls controls;
     private final Map<String, PackageExecutor> executors = new TreeMap<>();
     private final Map<String, PackageControls.Found> files = new HashMap<>();
@@ -75,10 +79,10 @@ public final class PackageController implements AutoCloseable {
     private long refreshedNanos;
 
     /**
-     * Starts to manage packages.
+     * Creates the controller and starts its thread.
      *
      * @param marks the working directory of the {@link StopSupervisor}
-     * @param isOwnIncarnation whether an incarnation is a start of this data directory
+     * @param isOwnIncarnation tests whether an incarnation was started from this node's data directory
      */
     public PackageController(
             Threads threads,
@@ -121,7 +125,7 @@ public final class PackageController implements AutoCloseable {
 
     private void run() {
         while (!Thread.interrupted()) {
-            isWaiting = true; // a change during the evaluation must not be missed
+            isWaiting = true; // do not miss a change that occurs during the evaluation
             PackagesSnapshot packages = snapshot();
             if (packages.records().isComplete()) {
                 update(packages);
@@ -179,7 +183,7 @@ public final class PackageController implements AutoCloseable {
         isWaiting = executors.values().stream().anyMatch(each -> each.machine().isWaiting());
     }
 
-    /** Reads the control files after a change of the definitions, and otherwise once in each interval. */
+    /** Rereads the control files if the definitions have changed, and otherwise at most once per {@link #INTERVAL}. */
     private void refresh(Map<String, PackageDefinition> now) {
         if (!now.equals(definitions)) {
             relations = new PackageRelations(now);
@@ -227,20 +231,26 @@ public final class PackageController implements AutoCloseable {
     }
 
     /**
-     * Reports the digest of a secret that has arrived. It may come from the stop supervisor of another node, which has stopped all packages
-     * or could not stop one of them. Thread-safe.
+     * Records the digest of a secret that this node has received. Another node's stop supervisor may have sent the
+     * secret, either because it has stopped all its packages or because it could not stop one of them. Thread-safe.
      */
     public void processEnded(String digest) {
         context.finalReports().add(digest);
         LockSupport.unpark(thread);
     }
 
-    /** Returns the problems that only this node knows, because it cannot record them. Thread-safe. */
+    /**
+     * Returns the problems that only this node knows about, because it cannot store them in the package records.
+     * Thread-safe.
+     */
     public List<Problem> problems() {
         return problems;
     }
 
-    /** Stops the packages on this node and waits until they run on other nodes, at most as long as that should take. */
+    /**
+     * Stops the packages on this node and waits until they run on other nodes. The wait is limited by the packages'
+     * stop and start timeouts.
+     */
     @Override
     public void close() {
         var handover = new ShutdownHandover(

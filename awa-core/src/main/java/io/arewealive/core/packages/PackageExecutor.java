@@ -26,7 +26,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
-/** Gives the {@link PackageMachine} of one package its input, and executes its decisions. Used by the thread of the controller only. */
+/**
+ * Passes input to the {@link PackageMachine} of one package, and executes its decisions. Used only by the controller
+ * thread.
+ */
 final class PackageExecutor implements LocalNode, AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.of(PackageExecutor.class);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
@@ -40,10 +43,12 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     private final PingMonitor pings;
     private final LinkMonitor links = new LinkMonitor();
 
-    /** Results from other threads, one for each call and write. */
+    /** The results of calls and writes, which other threads queue for the controller thread. */
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
 
-    /** The last usable control. A run continues with it while the control script is being edited. */
+    /**
+     * The last usable control. A run keeps using it while the control script is unusable, for example during an edit.
+     */
     private Optional<PackageControl> control = Optional.empty();
 
     private Optional<String> defect = Optional.empty();
@@ -64,7 +69,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         this.pings = new PingMonitor(new SerialCalls(context.threads(), "awa-ping-" + suffix));
     }
 
-    /** Evaluates the rules, and begins to execute their decisions. */
+    /** Evaluates the rules and starts executing their decisions. */
     void update(PackageRules placement, PackageControls.Found current) {
         List<Resource> previous = resources();
         control = current.control().or(() -> control);
@@ -83,7 +88,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
                 machine.decide(placement, this, context.node().nanos().getAsLong())) {
             try {
                 execute(decision);
-            } catch (IOException | RuntimeException e) { // a stop may be among the further decisions
+            } catch (IOException | RuntimeException e) { // continue, because a later decision may be a stop
                 context.threads().failed("package " + name, e);
             }
         }
@@ -92,7 +97,10 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         }
     }
 
-    /** A run keeps the addresses with which it has started. */
+    /**
+     * Collects the facts that this node reports. During a run, the links are checked for the addresses with which the
+     * run started, even if the definition has changed since.
+     */
     private HostFacts readFacts(PackageDefinition definition) {
         List<ServiceAddress> addresses = definition.ignoresLink()
                 ? List.of()
@@ -112,7 +120,7 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         return control.map(PackageControl::resources).orElse(List.of());
     }
 
-    /** Tells the stop supervisor how to stop the current run, if that has changed. */
+    /** Updates the stop supervisor if the stop command or the stop order of the current run has changed. */
     void updateStop(StopSupervisor.Order order) {
         if (run().isPresent()) {
             run.orElseThrow().update(control.orElseThrow(), order);
@@ -189,12 +197,12 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         return machine;
     }
 
-    /** Returns the run that has not ended. */
+    /** Returns the current run; empty if there is none or it has ended. */
     Optional<PackageRun> run() {
         return run.filter(each -> !each.hasEnded());
     }
 
-    /** Returns whether this node neither runs the package nor competes for it. */
+    /** Returns true if this node neither runs the package nor is a candidate for it. */
     boolean isDone() {
         return machine.isSettled() && candidacy().isEmpty();
     }
@@ -289,7 +297,10 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
         return context.isClosing().getAsBoolean();
     }
 
-    /** Ends the calls in progress. A run is left to the stop supervisor, and keeps its lease. */
+    /**
+     * Leaves the election and interrupts the calls in progress. If a run is still active, its lease is not released,
+     * and the stop supervisor stops the package.
+     */
     @Override
     public void close() {
         candidacy.ifPresent(PackageCandidacy::leave);

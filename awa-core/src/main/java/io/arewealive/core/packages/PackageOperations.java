@@ -34,13 +34,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Computes the changes of records that operators request for packages. They take effect when {@link PackageController} reads them on the node
- * that holds the package, and on its candidates. The methods throw a {@link RejectedException} if a request is not
- * possible.
+ * Computes the record changes for operator requests on packages. A change takes effect when the
+ * {@link PackageController} of the package's holder or of a candidate reads it. The methods throw a
+ * {@link RejectedException} if a request is not possible.
  *
  * @param records the records on which the changes are based
- * @param status the status of the cluster
- * @param now the time of the cluster
+ * @param status the cluster status
+ * @param now the cluster time
  */
 public record PackageOperations(RecordSnapshot records, ClusterStatus status, Instant now) {
 
@@ -122,7 +122,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                     });
             return write(name, moved);
         }
-        // A node that is online and has no problem reports by itself.
+        // Leave out nodes that are online and have no problem, because they report the stop themselves.
         List<Presence> cleared = view.presences()
                 .filter(each -> each.mayRun() && (each.problem().isPresent() || !isOnline(view, each.node())))
                 .toList();
@@ -139,7 +139,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         for (Presence each : cleared) {
             change = change.and(new PackageWrites(view).presence(each.declaredStopped(isOnline(view, each.node()))));
         }
-        return leading.equals(name) ? change.and(write(name, moved)) : change; // it follows its group
+        return leading.equals(name) ? change.and(write(name, moved)) : change; // others follow their group
     }
 
     private static boolean isOnline(PackageView view, NodeId node) {
@@ -157,7 +157,7 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         String leadership = PackageController.LEADERSHIP + name;
         var view = new PackageView(name, records, status, now);
         List<KvWrite> writes = new ArrayList<>();
-        if (force) { // the lease of a frozen package would block a new package of this name
+        if (force) { // a frozen package's lease would block a new package with this name
             view.held()
                     .filter(held -> view.isLost(held.holder().node()))
                     .ifPresent(held -> writes.add(new KvWrite.Revoke(held.lease())));
@@ -220,13 +220,16 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                 records.revision(PackageRecords.DEFINITIONS, name), name, definition));
     }
 
-    /** Returns the records to write to start maintenance of a package, or to end it if there is no window. */
+    /** Returns the records to write to start a package's maintenance, or to end it if {@code window} is empty. */
     public Change maintenance(String name, Optional<ResourceMaintenance> window) {
         requirePackage(name);
         return write(name, PackageRecords.desiredState(name, records).resting(window));
     }
 
-    /** Returns the records to write to start a maintenance in which a package outlasts a restart of its server. */
+    /**
+     * Returns the records to write to start a maintenance window in which the package keeps running while its server
+     * restarts.
+     */
     public Change keepRunning(String name, ResourceMaintenance window) {
         requirePackage(name);
         var view = new PackageView(name, records, status, now);

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The problems of packages that the status reports. */
+/** Derives the package problems that the cluster status shows. */
 public final class PackageProblems {
     /** How long the election after a clean stop may take. */
     private static final Duration HANDOVER = Duration.ofSeconds(5);
@@ -32,8 +32,8 @@ public final class PackageProblems {
     private PackageProblems() {}
 
     /**
-     * Returns the problems to report to operators. Without a quorum, a package without a node is not reported, because that cannot be
-     * determined.
+     * Returns the problems to report to operators. Without a quorum, waiting packages are skipped, because this node
+     * cannot tell whether another node runs them.
      */
     public static List<Problem> of(
             List<PackageStatus> packages, RecordSnapshot records, ClusterStatus status, Wording wording) {
@@ -63,7 +63,7 @@ public final class PackageProblems {
                 .toList();
     }
 
-    /** Returns the problems of a package that this node cannot tell the others. */
+    /** Returns the problems of a package that this node cannot store, and that other nodes therefore cannot see. */
     static List<Problem> unrecorded(String name, PackageMachine machine, ClusterStatus status) {
         List<Problem> problems = new ArrayList<>();
         machine.stopProblem()
@@ -85,7 +85,10 @@ public final class PackageProblems {
         return problems;
     }
 
-    /** The node itself reports its defect without the records, which have it only while the package is stopped there. */
+    /**
+     * Reports the other nodes that cannot run the package. This node reports its own defect directly, because the
+     * records contain a node's defect only while the package is stopped on that node.
+     */
     private static Stream<Problem> unusableElsewhere(PackageView view) {
         return view.others()
                 .filter(each -> !view.isLost(each.node()) && !each.isFenced())
@@ -115,7 +118,10 @@ public final class PackageProblems {
                 "correct the script on all hosts");
     }
 
-    /** Replaces the remedy for an offline node that AWA itself has switched off. Returns any other problem unchanged. */
+    /**
+     * Replaces the remedy of an offline-node problem if AWA itself has powered the node off. Returns any other problem
+     * unchanged.
+     */
     public static Problem explainFenced(Problem problem, RecordSnapshot records, ClusterStatus status) {
         boolean isFenced = problem.code() == ProblemCode.NODE_OFFLINE
                 && status.nodes().stream()
@@ -134,7 +140,10 @@ public final class PackageProblems {
                 : problem;
     }
 
-    /** Returns whether a problem is the warning of crashes for a deleted package. The loop derives that from events alone. */
+    /**
+     * Returns true if the problem is a crash warning for a package that has been deleted. The event loop derives crash
+     * warnings from events alone, so it does not notice the deletion.
+     */
     public static boolean isOfDeletedPackage(Problem problem, RecordSnapshot records) {
         return problem.code() == ProblemCode.PACKAGE_FAILED
                 && PackageRecords.names(records).stream()
@@ -205,7 +214,10 @@ public final class PackageProblems {
                                         + force(view, wording))));
     }
 
-    /** Reports why no other node takes over, except for a failed stop, which the state of the package describes. */
+    /**
+     * Reports why no other node takes over. A failed stop is left to {@link #problem}, which derives it from the
+     * package state, unless the node has been deleted.
+     */
     private static Optional<Problem> blocked(PackageView view, Wording wording) {
         return view.obstacle()
                 .filter(each -> each.state() != Presence.State.STOP_FAILED
@@ -243,7 +255,10 @@ public final class PackageProblems {
                 });
     }
 
-    /** The state is the last report until the lease ends, which takes minutes with the times that agents advise. */
+    /**
+     * Warns that the node that holds the package is lost. Until the lease expires, the package state still shows that
+     * node's last report, and with the timeouts that agents recommend this takes minutes.
+     */
     private static Optional<Problem> awaited(PackageView view) {
         return view.presences()
                 .filter(each -> view.status().quorum()
@@ -306,7 +321,7 @@ public final class PackageProblems {
     private static Optional<Problem> problem(PackageStatus each, PackageView view, Wording wording) {
         if (each.state() == PackageState.DEGRADED
                 && view.presences().filter(view::hasLease).anyMatch(Presence::lacksLink)) {
-            return Optional.empty(); // HostProblems reports that
+            return Optional.empty(); // HostProblems reports the lost link
         }
         String subject = SubjectKind.PACKAGE.of(each.name());
         if (each.state() == PackageState.WAITING && isBeingHandedOver(view)) {

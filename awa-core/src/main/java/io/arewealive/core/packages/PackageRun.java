@@ -20,20 +20,26 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Executes one run of a package, from its start to its stop, under the {@link StopSupervisor}. One thread at a time calls {@link #start},
- * {@link #check} and {@link #stop}; the other methods are thread-safe.
+ * Executes one run of a package, from its start to its stop, under the {@link StopSupervisor}. Only one thread at a
+ * time may call {@link #start}, {@link #check} and {@link #stop}; the other methods are thread-safe.
  */
 final class PackageRun {
 
     private static final AsyncLogger LOG = AsyncLogger.of(PackageRun.class);
-    /** How long this process may stop responding while it has the package stopped, before the stop supervisor does that itself. */
+    /**
+     * How long this process may be unresponsive while it is stopping the package. After that, the stop supervisor's
+     * permission expires and the supervisor acts on its own.
+     */
     private static final Duration STOP_GRACE = Duration.ofSeconds(2);
 
     private static final Duration SUPERVISOR_PAUSE = Duration.ofMillis(500);
     private static final Duration SUPERVISOR_REPLACEMENT = Duration.ofSeconds(5);
     private static final long POLL_MILLIS = 5;
 
-    /** Limits how long an address can be left behind, regardless of how long this node holds the package. */
+    /**
+     * Caps the remaining lease time from which an address lifetime is computed. This limits how long an address can be
+     * left behind, however long the lease is.
+     */
     private static final Duration MAX_ADDRESS_TIME = Duration.ofMinutes(1);
 
     private final PackageContext context;
@@ -55,10 +61,17 @@ final class PackageRun {
     /** The stop supervisor with which this run is registered. Guarded by this. */
     private Optional<StopSupervisor> registry = Optional.empty();
 
-    /** Present from the moment at which anything may have been started. */
+    /**
+     * The addresses of this run. Set just before anything is started, so a value means that there may be something to
+     * stop.
+     */
     private volatile Optional<HeldAddresses> addresses = Optional.empty();
 
-    /** @param failureSecret what the stop supervisor sends if it cannot stop this run */
+    /**
+     * Creates a run that has not started yet.
+     *
+     * @param failureSecret the secret that the stop supervisor sends if it cannot stop this run
+     */
     PackageRun(
             PackageContext context,
             PackageCandidacy candidacy,
@@ -85,7 +98,7 @@ final class PackageRun {
         if (!supervisor.exitProofDigest().equals(start.run().stoppedDigest())) {
             return CallResult.failed("the stop supervisor has exited");
         }
-        while (!supervisors.extendPermission()) { // until the lease is renewed, or this call is cancelled
+        while (!supervisors.extendPermission()) { // wait for a lease renewal, or for this call to be canceled
             Thread.sleep(POLL_MILLIS);
         }
         HeldAddresses prepared = HeldAddresses.prepare(
@@ -105,7 +118,7 @@ final class PackageRun {
             context.watchdog().arm(token.number(), this::untilOthers);
         }
         addresses = Optional.of(prepared);
-        if (start.adopts()) { // it asks as a probe does, because one stopped resource is enough for a check
+        if (start.adopts()) { // ask as a probe does: a check fails if even one resource is stopped
             CallResult found = StatusPhase.ADOPTION.resultOf(
                     control.status(context.exec(), PackageToken.NONE, definition.status()));
             if (!found.equals(CallResult.OK)) {
@@ -131,7 +144,9 @@ final class PackageRun {
         registerWith(supervisor);
     }
 
-    /** Ends this run without a stop. */
+    /**
+     * Ends this run, but leaves the package running with its addresses, so that the next server process can adopt it.
+     */
     CallResult detach() throws IOException, InterruptedException {
         if (KeptRun.mayHostBeStopping(context.exec())) {
             return CallResult.failed("its host is shutting down, or systemd does not answer");
@@ -140,7 +155,10 @@ final class PackageRun {
         return addresses.orElseThrow().makePermanent().map(CallResult::failed).orElseGet(this::release);
     }
 
-    /** Returns for how long certainly no other node can run the package; zero if this node may no longer hold it. */
+    /**
+     * Returns how long it is guaranteed that no other node can run the package; zero if this node's lease may have
+     * expired.
+     */
     private Duration untilOthers() {
         return untilOthers(candidacy.left());
     }
@@ -171,7 +189,7 @@ final class PackageRun {
                 Files.exists(token.closed()) ? CallResult.Kind.SUPERSEDED : CallResult.Kind.FAILED, message);
     }
 
-    /** Announces that {@link #stop} is the next call. */
+    /** Marks the run as stopping. The next call must be {@link #stop}. */
     void beginStop() {
         isStopping = true;
     }
@@ -183,7 +201,7 @@ final class PackageRun {
     CallResult stop() throws IOException, InterruptedException {
         if (addresses.isPresent()) {
             addresses.get().end();
-        } else if (start.adopts()) { // the package runs although its adoption has failed
+        } else if (start.adopts()) { // the adoption failed, but the package is still running
             register(supervisors.add(this));
         } else {
             return end();
@@ -207,18 +225,22 @@ final class PackageRun {
                             ? end()
                             : CallResult.failed("it is not stopped in time" + stopDetails(supervisor));
                 }
-                // A shell whose permission has expired stops all packages, and does not answer. Its successor does.
+                // Retry. A supervisor whose permission has expired does not respond while it stops all packages, but
+                // its replacement will.
                 Thread.sleep(SUPERVISOR_PAUSE.toMillis());
             }
         }
     }
 
-    /** Returns the unit that systemd was still stopping when it was last asked. */
+    /** Returns the unit that systemd was still stopping at the last poll. */
     Optional<String> stoppingUnit() {
         return stoppingUnit;
     }
 
-    /** See {@link PackageDecision.ExtendStop}. The watchdog comes first, so that its deadline is never the earlier one. */
+    /**
+     * Executes {@link PackageDecision.ExtendStop}. The watchdog deadline is extended first, so that it is never earlier
+     * than the stop deadline.
+     */
     void extendStop() throws IOException {
         context.watchdog().postpone(token.number(), () -> untilOthers(leaseRemaining()));
         synchronized (this) {
@@ -230,7 +252,7 @@ final class PackageRun {
         }
     }
 
-    /** See {@link PackageDecision.KillUnitsAt}. */
+    /** Executes {@link PackageDecision.KillUnitsAt}. */
     synchronized void killUnitsAt(OptionalLong nanos) throws IOException {
         if (registry.isPresent() && killLine.isPresent()) {
             registry.get().setKillDeadline(token.number(), () -> timeUntil(nanos));
@@ -253,7 +275,10 @@ final class PackageRun {
                 + (definition.watchdog() ? "; the watchdog resets this host" : "");
     }
 
-    /** Returns when the package was stopped. The stop supervisor may have done that long before this process asked for it. */
+    /**
+     * Returns when the package was stopped; empty if it is not known to be stopped. The stop supervisor may have
+     * stopped the package long before this process requested the stop.
+     */
     OptionalLong stoppedNanos() {
         if (stoppedNanos.isEmpty()) {
             supervisors
@@ -276,13 +301,13 @@ final class PackageRun {
         try {
             kept.delete();
         } catch (IOException e) {
-            // the next run that is kept replaces the files
+            // Ignore the failure. The next kept run replaces these files.
         }
         return release();
     }
 
     private CallResult release() {
-        OptionalLong unused = stoppedNanos(); // read before the supervisor deletes it
+        OptionalLong unused = stoppedNanos(); // cache the time before the supervisor deletes its file
         synchronized (this) {
             registry = Optional.empty();
         }
@@ -294,7 +319,10 @@ final class PackageRun {
         return CallResult.OK;
     }
 
-    /** Passes the stop command to a stop supervisor, also to one that replaces another. */
+    /**
+     * Registers the stop command with a stop supervisor. Also called when a new supervisor replaces one that has
+     * exited.
+     */
     synchronized void registerWith(StopSupervisor supervisor) throws IOException {
         if (registry.isPresent()) {
             registry = Optional.of(supervisor);
@@ -306,9 +334,10 @@ final class PackageRun {
         }
     }
 
-    /** Applies a change of the control script, or of the runs that stop before this one. Does not wait for the stop supervisor. */
+    /** Applies a changed control script or stop order to this run. Does not wait for the stop supervisor. */
     void update(PackageControl found, StopSupervisor.Order newOrder) {
-        // With other parameters, an agent would stop something else, and report success.
+        // A run with resources keeps its original control. With changed parameters, an agent would stop something else
+        // and report success.
         PackageControl newControl =
                 found.resources().isEmpty() && control.resources().isEmpty() ? found : control;
         if (newControl.equals(control) && (isStopping || newOrder.equals(order))) {
@@ -324,12 +353,15 @@ final class PackageRun {
                     registry.get().setOrder(token.number(), order);
                 }
             } catch (IOException e) {
-                // the shell has ended, and the next one gets the new values
+                // The supervisor has exited. Its replacement receives the new values.
             }
         }
     }
 
-    /** Returns how long the package may run without a further confirmation; empty if the leadership has just been lost. */
+    /**
+     * Returns how long the stop supervisor may let the package run without another extension; empty if the leadership
+     * has just been lost.
+     */
     Optional<Duration> allowed() {
         return isStopping
                 ? Optional.of(STOP_GRACE)
@@ -348,7 +380,7 @@ final class PackageRun {
         return token;
     }
 
-    /** Returns whether a stop has succeeded, or the run is detached. */
+    /** Returns true if a stop has succeeded or the run was detached. */
     boolean hasEnded() {
         return hasEnded;
     }

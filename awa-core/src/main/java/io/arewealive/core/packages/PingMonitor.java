@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Checks once a second whether the ping address of a package answers. Used by the thread of the controller only. */
+/** Checks once a second whether a package's ping address responds. Used only by the controller thread. */
 final class PingMonitor implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int UNKNOWN_AFTER = 2;
@@ -22,7 +22,10 @@ final class PingMonitor implements AutoCloseable {
         this.calls = calls;
     }
 
-    /** Returns the state of the link. It is unknown before it is down, so that no package moves to a node that is about to report a loss, too. */
+    /**
+     * Sends a ping if one is due, and returns the link state. After missed pings, the state is unknown for a while
+     * before it is down, so that no package moves to a node that is also about to report a lost link.
+     */
     Link read(InetAddress address, Link ofInterfaces, long nanos) {
         if (!isCalling && (sentNanos.isEmpty() || nanos - sentNanos.getAsLong() >= INTERVAL.toNanos())) {
             isCalling = true;

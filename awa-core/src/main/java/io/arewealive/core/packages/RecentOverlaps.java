@@ -16,17 +16,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Keeps a second run of a package in the status after its end. It can be over before any hold or poll, and may still have damaged data. */
+/**
+ * Keeps reporting that a package ran on two nodes, after the overlap has ended. An overlap can end before an alert's
+ * hold time expires or a monitoring system polls, and may still have damaged data.
+ */
 public final class RecentOverlaps {
     private static final Duration SHOWN_FOR = Duration.ofMinutes(10);
 
     private RecentOverlaps() {}
 
     /**
-     * Returns a problem for each package that may have run twice a short time ago.
+     * Returns a problem for each package that may recently have run on two nodes.
      *
-     * @param events the latest cluster events, the oldest first
-     * @param present the other problems, which include the second runs that have not ended
+     * @param events the latest cluster events, oldest first
+     * @param present the other current problems, which include the overlaps that have not ended
      */
     public static List<Problem> of(
             List<PackageStatus> packages, List<Event> events, List<Problem> present, Instant now) {

@@ -11,7 +11,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs calls of a control in the background, one at a time. A new call interrupts the one before it, and waits for its end. Not thread-safe. */
+/**
+ * Runs calls to a package's control on a background thread, one at a time. A new call interrupts the previous call, and
+ * starts when that call has returned. Not thread-safe.
+ */
 final class SerialCalls implements AutoCloseable {
     private static final long IDLE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 2;
@@ -34,7 +37,10 @@ final class SerialCalls implements AutoCloseable {
         executor.allowCoreThreadTimeOut(true);
     }
 
-    /** Begins a call. Unless it is cancelled, it has a result, whatever fails. */
+    /**
+     * Starts a call and passes its result to {@code then}. Any failure becomes a result, so only a canceled call may
+     * have none.
+     */
     void submit(Call call, Consumer<CallResult> then) {
         cancel();
         try {

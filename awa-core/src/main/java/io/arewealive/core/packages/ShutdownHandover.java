@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Waits until the packages of this node run on other nodes before this node leaves. Packages that take too long are logged, and continue
- * without it.
+ * Delays this node's shutdown until its packages run on other nodes. If a package takes too long, a warning is logged
+ * and the handover continues without this node.
  */
 final class ShutdownHandover {
 
@@ -32,7 +32,11 @@ final class ShutdownHandover {
     private final Supplier<PackagesSnapshot> snapshots;
     private final LongSupplier nanos;
 
-    /** @param held the packages that ran on this node when it began to close */
+    /**
+     * Creates the handover for a node that is closing.
+     *
+     * @param held the packages that ran on this node when it began to close
+     */
     ShutdownHandover(
             String node,
             Map<String, PackageDefinition> held,
@@ -44,7 +48,10 @@ final class ShutdownHandover {
         this.nanos = nanos;
     }
 
-    /** Waits for the thread that stops the packages. The time begins again while systemd is still stopping one of them. */
+    /**
+     * Waits for the thread that stops the packages. The timeout restarts as long as systemd is still stopping one of
+     * the packages or a package that depends on them.
+     */
     void awaitStops(Thread stopping) {
         long limitNanos = longestStop().toNanos();
         long beginNanos = nanos.getAsLong();
@@ -67,7 +74,7 @@ final class ShutdownHandover {
                         packages.view(name).stoppingSlowly().isPresent() || rules.isFollowerStoppingSlowly(name));
     }
 
-    /** Returns how long it should take at most to stop the packages, after those that depend on them. */
+    /** Returns the longest time that stopping the packages should take, including the wait for dependent packages. */
     private Duration longestStop() {
         boolean isAnyKept = held.keySet().stream().map(snapshots.get()::view).anyMatch(PackageView::keepsRunning);
         var relations = new PackageRelations(snapshots.get().definitions());
@@ -82,7 +89,7 @@ final class ShutdownHandover {
     }
 
     /**
-     * Waits until the packages run on other nodes, if any can run them.
+     * Waits until each stopped package runs on another node, if another node can run it.
      *
      * @param running the packages that this node has not stopped in time
      */

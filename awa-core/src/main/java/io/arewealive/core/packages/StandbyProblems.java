@@ -7,7 +7,7 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.stream.Stream;
 
-/** The problems that only the searches of standbys find. */
+/** Reports standby nodes whose periodic status check claims that the package also runs there. */
 final class StandbyProblems {
     private StandbyProblems() {}
 

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Keeps the {@link StopSupervisor} running, and regularly extends its permission to run packages. It has a thread of its own, so that a
- * control script that hangs does not stop the other packages. Thread-safe.
+ * Keeps a {@link StopSupervisor} running, and periodically extends its permission to run packages. A dedicated thread
+ * extends the permission, so that a hanging control script does not cause the other packages to be stopped.
+ * Thread-safe.
  */
 final class StopSupervisorClient {
 
@@ -31,8 +32,8 @@ final class StopSupervisorClient {
     private final Path marks;
     private final Supplier<List<GuardEndpoint>> successors;
     /**
-     * Identifies the packages of this process. It is the same for all shells, so that a new one finds the packages that are already
-     * running.
+     * The prefix of the mark that identifies this server's package processes. All supervisors of this client use the
+     * same prefix, so that a replacement finds the packages that are already running.
      */
     private final String here = UUID.randomUUID().toString();
 
@@ -43,7 +44,12 @@ final class StopSupervisorClient {
 
     private volatile Optional<StopSupervisor> supervisor = Optional.empty();
 
-    /** @param notifiedNodes returns the nodes to notify when the packages are stopped after the end of this process */
+    /**
+     * Creates the client and starts its thread.
+     *
+     * @param notifiedNodes returns the nodes that the supervisor notifies when it has stopped the packages after this
+     *     process has exited
+     */
     StopSupervisorClient(Threads threads, Path marks, Supplier<List<GuardEndpoint>> notifiedNodes) {
         this.threads = threads;
         this.marks = marks;
@@ -63,7 +69,7 @@ final class StopSupervisorClient {
         }
     }
 
-    /** Extends the permission. A shell that has just ended is replaced in the next round. */
+    /** Extends the permission. If the supervisor has just exited, the next call replaces it. */
     private void extendOrReplace() throws InterruptedException {
         try {
             if (supervisor.isPresent()) {
@@ -72,7 +78,8 @@ final class StopSupervisorClient {
                 now.notifySuccessors(successors.get());
             }
         } catch (IOException e) {
-            // A shell whose permission has expired, as without a quorum, does not answer while it stops the packages.
+            // Report only an unexpected failure. A supervisor whose permission has expired, for example without a
+            // quorum, does not respond while it stops the packages.
             if (runs.stream().noneMatch(PackageRun::isStopping)
                     && supervisor.isPresent()
                     && supervisor.get().keepsRunning()) {
@@ -81,7 +88,7 @@ final class StopSupervisorClient {
         }
     }
 
-    /** Returns the current shell. Starts a new one if it has ended. */
+    /** Returns the current supervisor. If none is alive, starts a new one and registers all runs with it. */
     synchronized StopSupervisor supervisor() throws IOException {
         Optional<StopSupervisor> now = supervisor.filter(StopSupervisor::isAlive);
         if (now.isPresent()) {
@@ -98,24 +105,27 @@ final class StopSupervisorClient {
             made.close();
             throw e;
         }
-        supervisor = Optional.of(made); // only now: its proof must cover all runs
+        supervisor = Optional.of(made); // publish it last: its exit proof must cover all runs
         return made;
     }
 
     /**
-     * Extends the permission to run packages. Must be called before a further package starts: the last permission may have expired, or be
-     * too long. Returns whether it was extended.
+     * Extends the permission to run packages, and returns true if it was extended. Must be called before another
+     * package starts, because the previous permission may have expired, or may outlast that package's lease.
      */
     boolean extendPermission() throws IOException {
         return last().extendPermission(this::allowed);
     }
 
-    /** Returns the last shell, even if it has ended. {@link #supervisor} must have been called before. */
+    /** Returns the latest supervisor, even if it has exited. {@link #supervisor} must have been called before. */
     StopSupervisor last() {
         return supervisor.orElseThrow();
     }
 
-    /** Adds a run, whose leadership limits the permission from now on. Returns the shell with which it must register. */
+    /**
+     * Adds a run, whose lease limits the permission from now on. Returns the supervisor with which the run must
+     * register.
+     */
     StopSupervisor add(PackageRun run) {
         runs.add(run);
         return last();
@@ -126,18 +136,21 @@ final class StopSupervisorClient {
         try {
             last().unregister(run.token().number());
         } catch (IOException e) {
-            // the shell is ending, and the next one does not learn of this run
+            // The supervisor is exiting, and its replacement will not be told about this run.
         }
         runs.remove(run);
     }
 
-    /** Returns the duration of the permission; empty if the previous one remains valid. */
+    /**
+     * Returns how long the next permission lasts, which is the shortest time that any run allows; empty if the previous
+     * permission must remain in effect.
+     */
     private Optional<Duration> allowed() {
         List<PackageRun> running = List.copyOf(runs);
         List<Duration> all =
                 running.stream().flatMap(run -> run.allowed().stream()).toList();
         return all.size() < running.size()
-                ? Optional.empty() // a leadership has just been lost: the previous permission remains valid
+                ? Optional.empty() // a leadership has just been lost
                 : Optional.of(all.stream()
                         .min(Duration::compareTo)
                         .filter(least -> least.compareTo(IDLE_PERMISSION) < 0)
@@ -145,9 +158,10 @@ final class StopSupervisorClient {
     }
 
     /**
-     * Releases the shell. It stops packages that are still running.
+     * Releases the supervisor, which then stops any packages that are still running.
      *
-     * @param isRecorded whether the cluster knows of all stops. Otherwise the shell sends its proof, so that this node is not fenced
+     * @param isRecorded true if the cluster has recorded all stops. If false, the supervisor sends its exit proof, so
+     *     that this node is not fenced
      */
     void close(boolean isRecorded) {
         closing.countDown();

@@ -18,20 +18,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the alert that no node runs a package writes: the event of the package, and a report after which its repeated failures are no events. The
- * node that writes the alerts does this, because possibly no candidate for the package is available.
+ * Builds the write that accompanies the alert that no node runs a package. The write publishes a package event, and
+ * stores a report that suppresses the events for further failures. The node that writes the alerts makes this write,
+ * because the package may have no available candidate.
  */
 public final class UnservedPackages {
 
     private UnservedPackages() {}
 
-    /** Returns whether a node has ever reported on a package. */
+    /** Returns true if any node has ever stored a report for the package. */
     public static boolean hasReport(String name, RecordSnapshot records) {
         return PackageRecords.report(name, records).isPresent();
     }
 
     /**
-     * Returns the change with its one event; empty if this is recorded already, or if the package is not waiting for a node.
+     * Returns the change that stores the report and publishes its event; empty if the report is already stored, or if
+     * the package is not waiting for a node.
      *
      * @param since when the problem began
      */
@@ -61,7 +63,7 @@ public final class UnservedPackages {
         List<KvWrite> all = new ArrayList<>(List.of(
                 new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0),
                 writes.put(events.report())));
-        view.implied().map(writes::put).ifPresent(all::add); // the report that implies it is overwritten
+        view.implied().map(writes::put).ifPresent(all::add); // store it before its report is overwritten
         return Optional.of(new Change(all, events.notices()));
     }
 }

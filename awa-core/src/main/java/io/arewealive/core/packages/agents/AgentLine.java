@@ -21,7 +21,12 @@ record AgentLine(String agent, Map<String, String> parameters) {
     private static final int MAX_VALUE_BYTES = 4_096;
     private static final Pattern SECRET = Pattern.compile("(?i)pass|secret|token|key|community");
 
-    /** @throws IllegalArgumentException with the cause, which contains no value, because that may be a password */
+    /**
+     * Parses a line.
+     *
+     * @throws IllegalArgumentException if the line is invalid. The message contains no parameter value, because a value
+     *     may be a password
+     */
     static AgentLine parse(String line) {
         if (CONTROL.matcher(line).find()) {
             throw new IllegalArgumentException(
@@ -57,8 +62,8 @@ record AgentLine(String agent, Map<String, String> parameters) {
     /**
      * Returns a copy in which each value <code>${file:PATH}</code> is replaced by the line in that file.
      *
-     * @param origin the file to which paths are relative
-     * @throws IllegalArgumentException with the cause
+     * @param origin the file against whose directory relative paths are resolved
+     * @throws IllegalArgumentException if a file cannot be read or does not contain exactly one short line
      */
     AgentLine withFiles(Path origin) {
         Map<String, String> values = new TreeMap<>(parameters);
@@ -69,7 +74,10 @@ record AgentLine(String agent, Map<String, String> parameters) {
         return new AgentLine(agent, Collections.unmodifiableMap(values));
     }
 
-    /** The agent would take a second line for another parameter. */
+    /**
+     * Reads a value from a file. Rejects multi-line values, because the agent would read a second line as another
+     * parameter.
+     */
     private static String readValue(Path file) {
         try {
             return SmallFile.read(file, MAX_VALUE_BYTES)
@@ -88,7 +96,7 @@ record AgentLine(String agent, Map<String, String> parameters) {
         return new AgentLine(agent, Collections.unmodifiableMap(rest));
     }
 
-    /** Removes the passwords from output of the agent, which becomes part of the status. */
+    /** Masks the values of secret parameters in the agent's output, because the output becomes part of the status. */
     String withoutSecrets(String output) {
         String text = output;
         for (var each : parameters.entrySet()) {

@@ -23,7 +23,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** What an OCF agent prints for {@code meta-data}. */
+/** The XML document that an OCF agent prints for the action {@code meta-data}. */
 final class AgentMetadata {
     private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(20);
     private static final Pattern TIME = Pattern.compile("\\s*(\\d{1,7})\\s*(|s|sec|ms|msec|m|min|h|hr)\\s*");
@@ -67,7 +67,8 @@ final class AgentMetadata {
             if (value.isEmpty() && isRequired(parameter)) {
                 errors.add("it needs the parameter " + name + "; add " + name + "=VALUE");
             } else if (!value.isEmpty() && form != null && !form.matcher(value).matches()) {
-                // Agents accept more than they declare, as Filesystem does with force_unmount=safe.
+                // Only warn, because agents accept more values than they declare. For example, Filesystem accepts
+                // force_unmount=safe.
                 warnings.add("its parameter " + name + " is declared as " + type + "; check the value");
             }
         });
@@ -89,7 +90,10 @@ final class AgentMetadata {
                 .orElse("");
     }
 
-    /** A monitor is listed once for each role and depth. */
+    /**
+     * Returns the longest timeout that the agent recommends for an action. There may be several, because the monitor
+     * action is listed once for each role and depth.
+     */
     private Duration limit(ResourceAction action) {
         return elements(root, "action")
                 .filter(each -> each.getAttribute("name").equals(action.word()))

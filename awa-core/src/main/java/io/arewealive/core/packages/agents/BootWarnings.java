@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds what starts a unit outside of AWA, so that it would also run on a standby.
+ * Warns if something other than AWA starts a systemd unit, because the unit would then also run on a standby.
  *
  * @param properties the lines that the action {@code inspect} of {@code systemd-unit.sh} prints
- * @param agents those of all resources of the package, which may depend on each other
+ * @param agents the agents of all resources in the package; dependencies among these resources cause no warning
  */
 record BootWarnings(String unit, List<String> properties, Set<String> agents) {
 
@@ -42,7 +42,10 @@ record BootWarnings(String unit, List<String> properties, Set<String> agents) {
         return warnings;
     }
 
-    /** A generator creates such links again at each boot, so {@code systemctl disable} does not help. */
+    /**
+     * Returns true if a systemd generator enables the unit. A generator recreates its links at each boot, so
+     * {@code systemctl disable} does not help.
+     */
     private boolean isGenerated() {
         return properties.contains("UnitFileState=enabled-runtime") || properties.contains("UnitFileState=generated");
     }

@@ -4,10 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds units that run a Docker container. Their control group contains only Docker's client, so the container can outlive a stop. */
+/**
+ * Warns about units that run a Docker container. Such a unit's control group contains only the Docker client, so the
+ * container can keep running after the unit has stopped.
+ */
 final class ContainerWarnings {
 
-    /** The program, then options or words such as {@code compose}, and then a verb, all within one shell command. */
+    /**
+     * Matches a Docker command up to its verb: the program, followed by options or words such as {@code compose}, all
+     * within one shell command.
+     */
     private static final String DOCKER = "[\\s/=]docker(-compose)?\\s(?:[^;&|]*\\s)?";
 
     private static final Pattern STARTS = Pattern.compile(DOCKER + "(run|start|up)\\s");
@@ -17,10 +23,12 @@ final class ContainerWarnings {
     private ContainerWarnings() {}
 
     /**
-     * Returns a warning for each such unit that does not stop its container in {@code ExecStopPost}. {@code ExecStop} is not enough, because systemd
-     * skips it after a failed start, and a kill of the unit interrupts it.
+     * Returns a warning for each unit that starts a container but does not stop it in {@code ExecStopPost}.
+     * {@code ExecStop} is not enough, because systemd skips it after a failed start, and killing the unit interrupts
+     * it.
      *
-     * @param properties the lines that the action {@code inspect} of {@code systemd-unit.sh} prints, with an empty line between two units
+     * @param properties the lines that the action {@code inspect} of {@code systemd-unit.sh} prints, with an empty line
+     *     between two units
      */
     static List<String> find(List<String> properties) {
         List<String> warnings = new ArrayList<>();

@@ -17,9 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The program that switches one node off. It reads its parameters from standard input, where other users cannot see them. Immutable. */
+/**
+ * A fence agent, which is a program that powers off one node. The agent receives its parameters on standard input,
+ * where other users cannot see them. Immutable.
+ */
 public final class FenceAgent {
-    /** The time limit unless one is set. Agents wait 20 seconds for the power alone. */
+    /** The default timeout. It is generous because agents wait up to 20 seconds just for the power state to change. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(60);
 
     private static final String LIMIT = "fence_timeout";
@@ -30,7 +33,11 @@ public final class FenceAgent {
     private final String node;
     private final AgentLine line;
 
-    /** @throws IllegalArgumentException with the cause */
+    /**
+     * Creates the agent for a node.
+     *
+     * @throws IllegalArgumentException if the agent name, the action or the timeout is invalid
+     */
     FenceAgent(String node, AgentLine line) {
         this.node = node;
         this.line = line;
@@ -61,15 +68,16 @@ public final class FenceAgent {
                 .orElse(DEFAULT_LIMIT);
     }
 
-    /** Fences the node, and returns why that has failed. */
+    /** Fences the node. Returns the reason for a failure; empty on success. */
     Optional<String> fence(NodeExec exec) throws InterruptedException {
         return failure(call(exec, action()));
     }
 
     /**
-     * Asks the device for its status, and returns why a fence would fail.
+     * Queries the device's status, and returns why fencing would fail; empty if it should work.
      *
-     * @param isOnline whether the node is known to run. A device that says otherwise belongs to another host
+     * @param isOnline returns true if the node is known to be running. A device that then reports "off" controls a
+     *     different host
      */
     Optional<String> check(NodeExec exec, BooleanSupplier isOnline) throws InterruptedException {
         Execution status = call(exec, "status");
@@ -84,7 +92,7 @@ public final class FenceAgent {
                 .filter(any -> isOnline.getAsBoolean());
     }
 
-    /** The execution is not recorded, because its output may contain the password. */
+    /** Runs the agent. The execution is not recorded, because its output may contain the password. */
     private Execution call(NodeExec exec, String action) throws InterruptedException {
         Map<String, String> parameters = new TreeMap<>(line.parameters());
         parameters.remove(LIMIT);
@@ -103,7 +111,8 @@ public final class FenceAgent {
         if (execution.isDone()) {
             return Optional.empty();
         }
-        // After a wrong parameter, the last line of the usual agents only refers to their help.
+        // Remove the pointer to the help text. The common agents print it last after a wrong parameter, so it would
+        // hide the actual error.
         String output = (execution.out() + "\n"
                         + IGNORED.matcher(execution.err()).replaceAll("unknown parameter $1"))
                 .replaceAll("(?m)^.*Please use '-h'.*$", "");

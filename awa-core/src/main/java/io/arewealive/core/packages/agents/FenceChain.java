@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** The fence agents of one node, in the order in which they are tried. Each of them switches the host off alone. */
+/**
+ * The fence agents of one node, in the order in which they are tried. Any one of them is sufficient to power the host
+ * off.
+ */
 public record FenceChain(List<FenceAgent> agents) {
     public FenceChain {
         agents = List.copyOf(agents);
@@ -19,9 +22,9 @@ public record FenceChain(List<FenceAgent> agents) {
     }
 
     /**
-     * Calls the agents until one succeeds, and returns why all have failed.
+     * Calls the agents until one succeeds. Returns their failures if all have failed; empty on success.
      *
-     * @param skipped receives the failures that precede a success
+     * @param skipped receives the failures of the agents that were tried before the successful one
      */
     public Optional<String> fence(NodeExec exec, Consumer<String> skipped) throws InterruptedException {
         List<String> failures = new ArrayList<>();
@@ -39,7 +42,10 @@ public record FenceChain(List<FenceAgent> agents) {
         return Optional.of(String.join("; ", failures));
     }
 
-    /** Returns why any of the devices would fail, because each may be the only one that is left; see {@link FenceAgent#check}. */
+    /**
+     * Checks every device with {@link FenceAgent#check}, and returns the failures; empty if there are none. A single
+     * failure is reported, because that device may later be the only one left.
+     */
     public Optional<String> check(NodeExec exec, BooleanSupplier isOnline) throws InterruptedException {
         List<String> failures = new ArrayList<>();
         for (FenceAgent agent : agents) {

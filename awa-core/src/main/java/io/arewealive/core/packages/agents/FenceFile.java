@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A file with a line {@code NODE = AGENT NAME=VALUE …} for each node, and {@code NODE/2 = …} for its next device.
- * It is no properties file, because passwords contain backslashes.
+ * The fence configuration file. It has a line {@code NODE = AGENT NAME=VALUE …} for each node, and {@code NODE/2 = …}
+ * for the node's second device. The file is not parsed as a properties file, because passwords may contain backslashes.
  *
- * @param agents the valid lines, by the name of the node
+ * @param agents the agents from the valid lines, by node name
  * @param errors why the file or one of its lines cannot be used. The other lines still apply
  */
 public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> errors) {
@@ -72,7 +72,7 @@ public record FenceFile(Path file, Map<String, FenceChain> agents, List<String> 
             }
             String device = line.group(1) + "/" + Objects.requireNonNullElse(line.group(2), "1");
             if (!devices.add(device)) {
-                agents.remove(device); // one of the two would switch off another host
+                agents.remove(device); // use neither line, because one may power off another host
                 errors.add(place + "duplicate entry for " + line.group(1) + "; keep one, or number its devices as in "
                         + line.group(1) + "/2");
             } else {

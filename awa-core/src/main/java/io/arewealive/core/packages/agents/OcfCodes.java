@@ -8,7 +8,7 @@ public final class OcfCodes {
     public static final int NOT_RUNNING = 7;
     public static final int DEGRADED = 190;
 
-    /** The codes by which an agent, or the shell for a missing one, says that it cannot work on this host. */
+    /** The exit codes that mean that the agent cannot work on this host. 126 and 127 come from the shell. */
     private static final Map<Long, String> UNUSABLE = Map.of(
             2L,
             "invalid parameter",
@@ -34,7 +34,7 @@ public final class OcfCodes {
         return UNUSABLE.containsKey(code);
     }
 
-    /** Returns, for example, {@code 7 (not running)}. */
+    /** Returns an exit code with its meaning, for example {@code 7 (not running)}. */
     public static String describe(long code) {
         return code + " (" + UNUSABLE.getOrDefault(code, OTHERS.getOrDefault(code, "failed")) + ")";
     }

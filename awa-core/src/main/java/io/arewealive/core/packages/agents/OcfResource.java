@@ -21,9 +21,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A resource with an OCF agent.
+ * A resource that is controlled by an OCF agent.
  *
- * @param instance distinguishes it from others with this agent, which names files and containers after it
+ * @param instance the name that distinguishes this resource from others with the same agent. Agents name files and
+ *     containers after it
  */
 record OcfResource(String label, AgentLine line, Path program, String instance, Map<ResourceAction, Duration> limits)
         implements Resource {
@@ -33,7 +34,10 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
             "attribute", "drbd", "ethmonitor", "galera", "pgsqlms", "ping", "pingd", "rabbitmq-cluster", "Stateful");
     private static final int MAX_METADATA_BYTES = 512 * 1024;
 
-    /** Services expect the surroundings that an init system gives them, and must not report to systemd in the name of the server. */
+    /**
+     * Shell commands that set up the environment that services expect from an init system. They also unset systemd's
+     * notification variables, so that a service cannot report to systemd in the server's name.
+     */
     private static final String PREPARE = "cd /; umask 022; unset NOTIFY_SOCKET WATCHDOG_USEC WATCHDOG_PID; "
             + "export PATH=\"$PATH:/usr/sbin:/sbin\" ";
 
@@ -55,7 +59,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
                 "OCF_RESKEY_CRM_meta_interval", Long.toString(call.interval().toMillis()));
         variables.put("OCF_RESKEY_CRM_meta_on_node", call.node());
         parameters().forEach((name, value) -> variables.put("OCF_RESKEY_" + name, value));
-        if (!call.interval().isZero()) { // a deep check needs a resource that runs
+        if (!call.interval().isZero()) { // a deep check requires a running resource, so probes skip it
             Optional.ofNullable(line.parameters().get(CHECK_LEVEL))
                     .ifPresent(level -> variables.put(CHECK_LEVEL, level));
         }
@@ -71,7 +75,10 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
         return line.without(List.of(CHECK_LEVEL)).parameters();
     }
 
-    /** The metadata does not say this, and many agents call these programs only for options that are rarely used. */
+    /**
+     * Returns true if the agent is known to require Pacemaker's tools. This uses a fixed list, because the metadata
+     * does not say so, and many other agents call these tools only for rarely used options.
+     */
     private boolean needsPacemaker() {
         return OF_PACEMAKER.contains(String.valueOf(program.getFileName()))
                 || !line.parameters().getOrDefault("rep_mode", "none").matches("none|slave|");
@@ -99,7 +106,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
             throw new IOException("there is no program " + program
                     + "; check the spelling and the letter case, or install the package resource-agents");
         }
-        Path file = Files.createTempFile("awa-agent", ".xml"); // an execution keeps only the end of the output
+        Path file = Files.createTempFile("awa-agent", ".xml"); // an Execution keeps only the output's tail
         try {
             List<String> command = List.of(
                     "/bin/sh",

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A part of a package that another program controls. Immutable. */
+/** A part of a package that is controlled by an OCF agent or by systemd. Immutable. */
 public sealed interface Resource permits OcfResource, SystemdUnit {
-    /** Begins the line of output with which an agent explains a failure. */
+    /** The prefix of the output line in which an agent explains a failure. */
     String REASON_PREFIX = "ocf-exit-reason:";
 
-    /** The environment variable with a file in which the start and the regular monitors of one run keep their state. */
+    /**
+     * The environment variable that names a state file, which the start and the periodic monitor calls of one run
+     * share.
+     */
     String FILE_VARIABLE = "AWA_RESOURCE_FILE";
 
     /** The environment variable that tells an agent its time limit, in milliseconds. */
@@ -23,14 +26,15 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
     /**
      * One call of a resource.
      *
-     * @param interval the time between regular calls; zero for all others, which makes a monitor a probe
+     * @param interval the interval of periodic monitor calls; zero for all other calls. A monitor call with a zero
+     *     interval is a probe
      */
     record Call(ResourceAction action, Duration limit, Duration interval, String node) {}
 
     /**
-     * What this host knows of a resource.
+     * The result of inspecting a resource on this host.
      *
-     * @param limits the time that each action needs
+     * @param limits the recommended timeout for each action
      * @param errors why the resource is invalid, each with a remedy
      */
     record Inspection(
@@ -43,37 +47,43 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
         }
     }
 
-    /** Returns the name in messages, such as {@code resource_2 (ocf:heartbeat:pgsql)}. */
+    /** Returns the name used in messages, such as {@code resource_2 (ocf:heartbeat:pgsql)}. */
     String label();
 
-    /** Returns the agent as the file names it, such as {@code ocf:heartbeat:pgsql}. */
+    /** Returns the agent as it is written in the package file, such as {@code ocf:heartbeat:pgsql}. */
     String agent();
 
-    /** Returns the time limits in the line of this resource, which replace the advice of its agent. */
+    /** Returns the timeouts that are set in this resource's line. They override the agent's recommendations. */
     Map<ResourceAction, Duration> limits();
 
     /**
-     * Returns a line for a shell of its own, which ends with one of the {@link OcfCodes}. It may contain passwords, so it must not become
-     * an argument of a program.
+     * Returns the command line for a call. The line must run in its own shell, which exits with one of the
+     * {@link OcfCodes}. It may contain passwords, so it must not be passed as a program argument.
      *
      * @param wrapper the shell words that precede the program
      */
     String command(Call call, String wrapper);
 
-    /** Returns shell commands that must precede each {@link #command}. Resources of one kind have the same, so once is enough for all. */
+    /**
+     * Returns shell commands that must run before {@link #command}. Resources of the same kind have the same prelude,
+     * so a shell needs it only once.
+     */
     default String prelude() {
         return "";
     }
 
     /**
-     * Compares the resource with what its agent says about itself. Starts and stops nothing.
+     * Validates the resource against its agent's metadata. Does not start or stop anything.
      *
-     * @param all the resources of its package
-     * @throws IOException if the agent is missing, or does not describe itself
+     * @param all all resources of the package
+     * @throws IOException if the agent is missing or does not provide its metadata
      */
     Inspection inspect(NodeExec exec, List<Resource> all) throws IOException, InterruptedException;
 
-    /** Returns a shell command that kills the processes of a systemd unit, and needs the {@link #prelude}; empty for other resources. */
+    /**
+     * Returns a shell command that kills the processes of a systemd unit; empty for other resources. The command
+     * requires the {@link #prelude}.
+     */
     default Optional<String> killCommand() {
         return Optional.empty();
     }
@@ -87,17 +97,20 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
         return Optional.empty();
     }
 
-    /** Returns whether its agent cannot be called at this moment. */
+    /** Returns true if the agent's program is currently missing or not executable. */
     default boolean isAbsent() {
         return this instanceof OcfResource ocf && !Files.isExecutable(ocf.program());
     }
 
-    /** Removes the passwords of this resource from output. */
+    /** Masks this resource's passwords in the output of a call. */
     default String withoutSecrets(String output) {
         return output;
     }
 
-    /** Returns a colon and the cause that the output of a call names; an empty text if there is none. */
+    /**
+     * Extracts the cause of a failure from the output of a call. Returns a colon followed by the cause, or an empty
+     * string if there is none.
+     */
     default String reason(String printed) {
         String output = withoutSecrets(printed);
         return ExitDescriptions.lastLine(output.lines()

@@ -2,7 +2,7 @@ package io.arewealive.core.packages.agents;
 
 import io.arewealive.show.Words;
 
-/** What a package asks of a resource. */
+/** An action that a package performs on a resource. */
 public enum ResourceAction {
     START("start_timeout"),
     STOP("stop_timeout"),
@@ -14,17 +14,20 @@ public enum ResourceAction {
         this.variable = variable;
     }
 
-    /** Returns the variable of a package that limits this action for all its resources. */
+    /** Returns the package variable that sets this action's timeout for all resources together. */
     public String variable() {
         return variable;
     }
 
-    /** Returns the parameter that limits this action for one resource. Agents have their own parameters named like the variables. */
+    /**
+     * Returns the parameter that sets this action's timeout for one resource. The name differs from {@link #variable},
+     * because some agents have parameters with the variables' names.
+     */
     public String parameter() {
         return "op_" + word() + "_timeout";
     }
 
-    /** Returns the argument for an agent. */
+    /** Returns the command-line argument that selects this action in an agent. */
     public String word() {
         return Words.of(this);
     }

@@ -25,7 +25,10 @@ public final class Resources {
     private static final Pattern SYSTEMD = Pattern.compile("systemd:([\\w.:@\\\\-]+)");
     private static final int MAX_RESOURCES = 32;
 
-    /** Agents advise generous limits, so only a small fraction of them is certain to be too short. */
+    /**
+     * A timeout causes a warning if it is shorter than the agent's recommendation divided by this number. Agents
+     * recommend generous timeouts, so only a small fraction of one is certainly too short.
+     */
     private static final int ADVICE_MARGIN = 10;
 
     private Resources() {}
@@ -106,9 +109,10 @@ public final class Resources {
     }
 
     /**
-     * Inspects all resources. Their limits are added up, and each message begins with its resource or variable.
+     * Inspects all resources and adds up their timeouts. Each message begins with the resource or variable that it is
+     * about.
      *
-     * @param properties those of the package file
+     * @param properties the properties of the package file
      */
     public static Resource.Inspection inspect(List<Resource> resources, Map<String, String> properties, NodeExec exec)
             throws InterruptedException {

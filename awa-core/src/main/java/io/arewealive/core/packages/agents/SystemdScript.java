@@ -10,17 +10,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Calls {@code systemd-unit.sh}. The script is passed as text, so that a stop needs no file that an upgrade could replace. */
+/**
+ * Builds the commands that call {@code systemd-unit.sh}. The script is passed as text, so that a stop does not depend
+ * on a file that an upgrade could replace.
+ */
 final class SystemdScript {
     private static final String TEXT = read();
 
-    /** Stores the script in a variable. It is a single line, as the stop supervisor requires. */
+    /**
+     * A shell command that stores the script in a variable. The command is a single line, as the stop supervisor
+     * requires.
+     */
     static final String DEFINITION = "awa_unit=$(printf %b "
             + ShellText.quoted(TEXT.replace("\\", "\\\\").replace("\n", "\\n")) + "); ";
 
     private SystemdScript() {}
 
-    /** Returns the shell words for an action. They need the {@link #DEFINITION}. */
+    /** Returns the shell command for an action. {@link #DEFINITION} must run before it in the same shell. */
     static String words(String action, String unit) {
         return "/bin/sh -c \"$awa_unit\" awa-unit " + action + " " + ShellText.quoted(unit);
     }

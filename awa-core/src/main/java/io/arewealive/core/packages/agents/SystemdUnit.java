@@ -23,7 +23,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
             "Without fencing, a host that has lost its lease kills the unit at the stop timeout, even with SendSIGKILL=no;"
                     + " if the unit needs more time, set stop_timeout, or op_stop_timeout for this resource";
 
-    /** The times up to that limit, as systemd prints them. */
+    /** Matches durations up to {@link #JOB_LIMIT}, in the format in which systemd prints them. */
     private static final String WITHIN_LIMIT = "[\\d.]+[mu]?s|1min( ([1-3]?\\d|40)s)?";
 
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(20);
@@ -90,7 +90,11 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                 longLimits(lines));
     }
 
-    /** @param properties the lines of {@code systemctl show} */
+    /**
+     * Returns warnings about unit settings that are unsafe in a package.
+     *
+     * @param properties the lines that {@code systemctl show} prints
+     */
     List<String> warnings(List<String> properties, List<Resource> all) {
         Set<String> agents = all.stream().map(Resource::agent).collect(Collectors.toSet());
         List<String> warnings = new ArrayList<>(new BootWarnings(unit, properties, agents).find());

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A device that resets the host unless it is written to regularly. A named pipe may stand in for it.
+ * A watchdog device, which resets the host unless it is written to regularly. A named pipe can replace it for testing.
  *
  * @param timeout how long the device waits for a write
  */
@@ -21,7 +21,10 @@ public record WatchdogDevice(Path path, Duration timeout) {
     private static final int NAMED_PIPE = 0x1000;
     private static final int CHARACTER_DEVICE = 0x2000;
 
-    /** Returns how long after its last permitted write the host is certainly reset. Closing the device counts as one more write. */
+    /**
+     * Returns the time after the last permitted write by which the host has certainly been reset. It includes two
+     * timeouts, because closing the device counts as one more write.
+     */
     public Duration resetTime() {
         return timeout.multipliedBy(2).plusSeconds(1);
     }
@@ -29,7 +32,7 @@ public record WatchdogDevice(Path path, Duration timeout) {
     /**
      * Opens the device, sets its timeout and disarms it.
      *
-     * @throws IOException with the reason why it cannot protect a package, and the remedy
+     * @throws IOException if the device cannot protect a package; the message contains the reason and the remedy
      */
     public void prepare(NodeExec exec) throws IOException, InterruptedException {
         if (!Files.isWritable(path)) {

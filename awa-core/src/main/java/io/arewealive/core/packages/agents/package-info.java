@@ -1,4 +1,7 @@
-/** The interfaces of OCF resource agents, systemd units, fence agents and watchdog devices. Nothing here knows the cluster. */
+/**
+ * Calls OCF resource agents, systemd units, fence agents and watchdog devices. These classes know nothing about the
+ * cluster.
+ */
 @NullMarked
 package io.arewealive.core.packages.agents;
 

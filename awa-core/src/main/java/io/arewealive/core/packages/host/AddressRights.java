@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether this process may change the IP addresses of the host, which needs root or CAP_NET_ADMIN. The check sets the loopback
- * interface up, which has no effect, and runs once.
+ * Checks whether this process may change the host's IP addresses, which requires root or CAP_NET_ADMIN. The check
+ * brings the loopback interface up, which has no effect. Its result is cached.
  */
 final class AddressRights {
 

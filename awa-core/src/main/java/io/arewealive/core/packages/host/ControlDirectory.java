@@ -18,11 +18,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The result of reading the files in {@code awa.packages} and that of the fence agents as a server does. Nothing is executed.
+ * The result of reading the package files in {@code awa.packages} and the fence file, as a server would read them.
+ * Nothing is executed.
  *
- * @param errors why files cannot be used; the server starts nevertheless
- * @param warnings what is doubtful in files that are used
- * @param files the properties files that are used, by the name of the package
+ * @param errors why files cannot be used; the server starts anyway
+ * @param warnings possible mistakes in the files that are used
+ * @param files the properties files that are used, by package name
  */
 public record ControlDirectory(
         List<ConfigProblem> errors, List<ConfigProblem> warnings, Map<String, ControlFile> files) {
@@ -74,7 +75,10 @@ public record ControlDirectory(
         return new ControlDirectory(errors, warnings, files);
     }
 
-    /** Returns a warning for each systemd unit of a package that another file in its directory names, too. */
+    /**
+     * Returns a warning for each systemd unit of a package that is also listed in another package file of the
+     * directory.
+     */
     public static List<String> sharedUnits(Path directory, String name) {
         List<String> own = units(directory, name).toList();
         return names(directory, new ArrayList<>()).stream()
@@ -93,11 +97,14 @@ public record ControlDirectory(
                     .filter(Resource::isUnit)
                     .map(Resource::agent);
         } catch (IOException | RuntimeException e) {
-            return Stream.empty(); // such a file is not used
+            return Stream.empty(); // an invalid file is not used, so it cannot conflict
         }
     }
 
-    /** Other files, such as notes and included scripts, belong to no package. */
+    /**
+     * Returns the package names of the control files and executables in the directory. Other files, such as notes and
+     * included scripts, are ignored.
+     */
     private static List<String> names(Path directory, List<ConfigProblem> warnings) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> ControlFile.isControlFile(file) || Files.isExecutable(file))

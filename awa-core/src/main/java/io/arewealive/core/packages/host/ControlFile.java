@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A properties file with shell commands or resources, which replaces a control script.
+ * A properties file that defines a package by shell commands or resources, as an alternative to a control script.
  *
- * @param properties all properties, by their names in lower case
- * @param doubts why a command may not do what its author intended, by its name
- * @param notices what else is unusual in the file
- * @param resources in the order in which they start; none if the file has commands
+ * @param properties all properties, by lowercase name
+ * @param doubts warnings that a command may not do what its author intended, by command name
+ * @param notices other warnings about the file
+ * @param resources the resources in start order; empty if the file has commands
  */
 public record ControlFile(
         Map<String, String> properties, Map<String, String> doubts, List<String> notices, List<Resource> resources) {
@@ -39,7 +39,7 @@ public record ControlFile(
     /** The file name extension after the name of the package. */
     public static final String EXTENSION = ".properties";
 
-    /** The properties that a file without resources needs. */
+    /** The properties that are required in a file without resources. */
     public static final List<String> REQUIRED = List.of("start", "stop", "status");
 
     /** The optional property for fencing. */
@@ -48,9 +48,15 @@ public record ControlFile(
     private static final int MAX_BYTES = 64 * 1024;
 
     /**
-     * {@code systemctl is-active} ends with 3 for a unit that is stopped, and also for one that is still being stopped. Within a {@code
-     * status} line it ends with 4 for the latter, so that no other node starts the package before it is stopped here. It
-     * ends with 1, as a stopped package does, if systemd has not answered, so it is repeated then.
+     * Defines a shell function that wraps {@code systemctl}, so that the exit code of {@code is-active} is reliable in
+     * a {@code status} line.
+     *
+     * <p>{@code systemctl is-active} exits with 3 both for a stopped unit and for a unit that is still stopping. The
+     * wrapper returns 4 for a unit that is still stopping, so that no other node starts the package before it is
+     * stopped here.
+     *
+     * <p>If systemd does not respond, {@code is-active} exits with 1, which would mean that the package is stopped. The
+     * wrapper retries in that case.
      */
     private static final String EXACT_SYSTEMCTL = "systemctl() {"
             + " while command systemctl \"$@\" && return; code=$?; [ \"$1:$code\" = is-active:1 ]"
@@ -76,20 +82,20 @@ public record ControlFile(
         resources = List.copyOf(resources);
     }
 
-    /** Returns whether the file is a control file and not a control script. */
+    /** Returns true if the file is a control file rather than a control script. */
     public static boolean isControlFile(Path file) {
         return String.valueOf(file.getFileName()).endsWith(EXTENSION);
     }
 
-    /** Returns the name of the package of a control file or a control script. */
+    /** Returns the package name for a control file or a control script. */
     public static String packageName(Path file) {
         String name = String.valueOf(file.getFileName());
         return isControlFile(file) ? name.substring(0, name.length() - EXTENSION.length()) : name;
     }
 
     /**
-     * Reads a file. What has only one reasonable meaning is accepted with a {@linkplain #warnings warning}, because a refusal would stop a
-     * package that has run with it.
+     * Reads a file. A mistake that has only one reasonable interpretation is accepted with a
+     * {@linkplain #warnings warning}, because rejecting the file would stop a package that has been running with it.
      *
      * @throws IOException if the file cannot be read or is invalid, or one of {@link #REQUIRED} is missing
      */
@@ -168,7 +174,7 @@ public record ControlFile(
             notices.add(both);
             return List.of();
         }
-        for (String key : all.keySet()) { // a resource that is left out may be the disk of the others
+        for (String key : all.keySet()) { // never skip a resource: it may be the disk that the others need
             if (key.startsWith("resource") && (repeated.contains(key) || !Resources.isKey(key))) {
                 throw new IOException(
                         file + " contains " + key + "=" + (repeated.contains(key) ? " more than once" : "")
@@ -182,7 +188,11 @@ public record ControlFile(
         }
     }
 
-    /** Of several lines with one name the last applies, but none in another case replaces one in lower case. */
+    /**
+     * Parses the properties and converts their names to lowercase. If a name occurs more than once, it is added to
+     * {@code repeated} and the last line applies, except that a name with uppercase letters never overrides the
+     * lowercase spelling.
+     */
     private static Map<String, String> parse(Path file, String text, Set<String> repeated) throws IOException {
         Map<String, String> all = new TreeMap<>();
         var written = new Properties() {
@@ -209,7 +219,11 @@ public record ControlFile(
         return all;
     }
 
-    /** @param plain the properties as {@link Properties} reads them, and with it earlier versions of AWA */
+    /**
+     * Returns a warning for each command with a suspicious backslash or suspicious quotes, by command name.
+     *
+     * @param plain the properties as {@link Properties} reads them, which is how earlier versions of AWA read them
+     */
     private static Map<String, String> doubts(Path file, Map<String, String> all, Map<String, String> plain) {
         Map<String, String> doubts = new TreeMap<>();
         for (String word : LINES) {
@@ -248,7 +262,8 @@ public record ControlFile(
     }
 
     /**
-     * Keeps backslashes that have no meaning in properties files, which {@link Properties} would drop: they matter to a shell or to grep.
+     * Doubles the backslashes that do not start an escape sequence of a properties file. {@link Properties} would drop
+     * them, but they are significant to a shell or to grep.
      */
     private static String withBackslashes(String text) {
         return BACKSLASH.matcher(text).replaceAll(match -> {
@@ -258,8 +273,8 @@ public record ControlFile(
     }
 
     /**
-     * Returns the shell command for a property. The exit code 3 of {@code status}, which init scripts and {@code systemctl is-active} use
-     * for stopped services, becomes that of a control script.
+     * Returns the shell command for a property. For {@code status}, exit code 3 is mapped to
+     * {@link ControlScript#STOPPED}, because init scripts and {@code systemctl is-active} use 3 for a stopped service.
      */
     String line(String word) {
         String written = properties.getOrDefault(word, "true");

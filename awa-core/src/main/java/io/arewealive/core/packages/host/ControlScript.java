@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The program that starts, stops and checks a package on this node. It is called with one argument: {@code start}, {@code stop}, {@code
- * status}, {@code fence} or {@code echo VARIABLE}. {@code status} ends with 0 if the package runs, 1 if it is stopped, and 2 if only a part
- * of it runs. {@code fence} ensures that the node {@code AWA_BEFORE} does not run it.
+ * The program that starts, stops and checks a package on this node. It is called with {@code start}, {@code stop},
+ * {@code status}, {@code fence} or {@code echo VARIABLE}.
  *
- * @param lines the content of the file, unless it is a script
+ * <p>{@code status} exits with 0 if the package is running, 1 if it is stopped, and 2 if it is only partly running.
+ * {@code fence} ensures that the node {@code AWA_BEFORE} is not running the package.
+ *
+ * @param lines the content of the file if it is a {@link ControlFile}; empty for an executable script
  */
 public record ControlScript(String name, Path file, String node, Optional<ControlFile> lines)
         implements PackageControl {
@@ -81,7 +83,9 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
         return state instanceof ResourceState.Degraded ? new ResourceState.Degraded("only a part of it runs") : state;
     }
 
-    /** Returns whether the script cannot be called at this moment, as while a deployment replaces it. */
+    /**
+     * Returns true if the script is currently missing or not executable, for example while a deployment replaces it.
+     */
     private boolean isAbsent() {
         return lines.isEmpty() && !Files.isExecutable(file);
     }
@@ -102,7 +106,7 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
                 .orElse("");
     }
 
-    /** Returns why the file must not be run: another user could have written it. */
+    /** Returns why the file must not be run, if another user could have written it. */
     Optional<String> refusal() {
         return FileOwnerCheck.refusal(file, LinkOption.NOFOLLOW_LINKS);
     }
@@ -139,7 +143,7 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
                 + "[ -n \"$wait\" ] || exit 1; sleep 0.1; done";
     }
 
-    /** Returns the beginning of a shell command that sets the variables of a run. */
+    /** Returns the beginning of a shell command, which exports the environment variables of a run. */
     String exports(PackageToken run) {
         return "export AWA_PACKAGE=" + quoted(name) + " AWA_NODE=" + quoted(node) + " AWA_TOKEN=" + run.token()
                 + " AWA_BEFORE=" + quoted(run.before().orElse("")) + "; ";

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fence agents with which this node switches others off. It asks each device for its status regularly. Thread-safe. */
+/**
+ * The fence agents with which this node powers off other nodes. A background thread periodically tests each device by
+ * querying its status. Thread-safe.
+ */
 public final class FenceDevices implements AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.of(FenceDevices.class);
     private static final Duration FILE_INTERVAL = Duration.ofSeconds(2);
@@ -39,7 +42,7 @@ public final class FenceDevices implements AutoCloseable {
     private volatile List<Problem> problems = List.of();
     private volatile boolean isClosed;
 
-    /** By the name of the node; used by the thread only. */
+    /** The test state by node name. Used only by the background thread. */
     private final Map<String, Checked> checks = new HashMap<>();
 
     public FenceDevices(Threads threads, NodeExec exec, ControllerContext node, Path path) {
@@ -51,7 +54,7 @@ public final class FenceDevices implements AutoCloseable {
         thread.start();
     }
 
-    /** Returns how long a fence of that node may take. */
+    /** Returns how long fencing the given node may take. */
     public Duration limit(String target) {
         return file.find(target).map(FenceChain::limit).orElse(FenceAgent.DEFAULT_LIMIT);
     }
@@ -107,7 +110,10 @@ public final class FenceDevices implements AutoCloseable {
         problems = found;
     }
 
-    /** Returns the other nodes that run, are not in maintenance, and may have packages. Many hosts cannot reach their own device. */
+    /**
+     * Returns the nodes whose devices this node tests: the other running nodes that can host packages and are not in
+     * maintenance. This node is excluded, because many hosts cannot reach their own device.
+     */
     private List<String> targets() {
         NodeSnapshot snapshot = node.snapshot().get();
         return snapshot.status().nodes().stream()

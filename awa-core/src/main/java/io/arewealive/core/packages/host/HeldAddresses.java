@@ -15,25 +15,37 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The service addresses of one run of a package. {@link StopSupervisor} removes them exactly when this node must no longer have them. If it
- * is killed together with this process, the kernel removes them: they have a limited lifetime, which is renewed while this node holds the
- * package. The kernel counts in seconds, so the next node may take over earlier; it then detects that the address is still in use, and
- * waits.
+ * Assigns and renews the virtual IP addresses of one run of a package.
+ *
+ * <p>The {@link StopSupervisor} removes the addresses as soon as this node must give them up. If the supervisor is
+ * killed together with this process, the kernel removes them, because they have a limited lifetime that is renewed only
+ * while this node holds the package.
+ *
+ * <p>The kernel counts lifetimes in whole seconds, so the next node may take over before an address has expired. That
+ * node then detects that the address is still in use, and waits.
  */
 public final class HeldAddresses {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
-    /** Hosts respond within a few milliseconds. Later checks, while clients are already being served, wait longer. */
+    /**
+     * How long to wait for an ARP reply. Hosts respond within a few milliseconds. The later checks can afford to wait
+     * longer, because clients are already being served.
+     */
     private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(100);
 
     private static final Duration LATER_ANSWER_TIMEOUT = Duration.ofMillis(500);
     private static final int LIFETIME_SECONDS = 3;
-    /** The kernel may remove an address up to one second late. */
+    /**
+     * The time after which an address has certainly expired. The kernel may remove an address up to one second late.
+     */
     private static final Duration EXPIRED = Duration.ofSeconds(LIFETIME_SECONDS + 1);
 
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(LIFETIME_SECONDS) / 3;
     private static final int ANNOUNCEMENTS = 3;
-    /** The number of renewals between later announcements. A router that has missed the first ones keeps the former host for hours. */
+    /**
+     * The number of renewals between two repeated announcements. Without these, a router that has missed the first
+     * announcements would keep using the previous host for hours.
+     */
     private static final int REFRESH_ROUNDS = 30;
     /** The number of renewals between two checks for another host that uses an address. */
     private static final int CONFLICT_ROUNDS = 10;
@@ -57,10 +69,11 @@ public final class HeldAddresses {
     }
 
     /**
-     * Determines the interfaces, and records which addresses must be removed after the run.
+     * Determines the network interfaces, and records the addresses that the stop supervisor must remove after the run.
      *
-     * @param adopts whether the host may still have them from the former process
-     * @param free returns for how long certainly no other node can run the package; zero if this node may no longer hold it
+     * @param adopts true if the host may still have the addresses from the previous server process
+     * @param free returns how long it is guaranteed that no other node can run the package; zero if this node's lease
+     *     may have expired
      * @throws IOException if an address cannot be assigned to this host
      */
     public static HeldAddresses prepare(
@@ -88,9 +101,11 @@ public final class HeldAddresses {
     }
 
     /**
-     * Assigns the addresses, unless another host uses one of them. Returns the problem.
+     * Assigns the addresses and starts renewing them, unless another host uses one of them. Returns the reason for a
+     * failure; empty on success.
      *
-     * @param isPreviousSilent whether the previous node may have left them to its kernel, so that they disappear later
+     * @param isPreviousSilent true if the previous node has not confirmed its stop, and may keep the addresses until
+     *     they expire. The assignment is then retried for that long
      */
     public Optional<String> assign(boolean isPreviousSilent) throws InterruptedException {
         long until = nanos.getAsLong() + (isPreviousSilent ? EXPIRED.toNanos() : 0);
@@ -130,17 +145,20 @@ public final class HeldAddresses {
         return problem;
     }
 
-    /** Returns a conflict with another host that uses one of the addresses. */
+    /** Returns a description of the conflict if another host also uses one of the addresses. */
     public Optional<String> conflict() {
         return conflict;
     }
 
-    /** Returns what does not work for the addresses, although they are in use. */
+    /** Returns the faults that impair the addresses without preventing their use. */
     public List<String> faults() {
         return all.stream().flatMap(each -> each.faults().stream()).toList();
     }
 
-    /** Ends the renewal. While the package is being stopped, clients keep their connections as long as no other node can run it. */
+    /**
+     * Stops the renewal, and sets a final lifetime that lasts until another node could run the package. This lets
+     * clients keep their connections while the package is stopping.
+     */
     public void end() throws InterruptedException {
         synchronized (this) {
             ended = true;
@@ -155,7 +173,10 @@ public final class HeldAddresses {
         }
     }
 
-    /** Ends the renewal, and leaves the addresses on the host without a time limit. Returns the problem. */
+    /**
+     * Stops the renewal, and leaves the addresses on the host with an unlimited lifetime. Returns the reason for a
+     * failure; empty on success.
+     */
     public Optional<String> makePermanent() throws InterruptedException {
         end();
         for (PlacedAddress each : all) {
@@ -189,7 +210,8 @@ public final class HeldAddresses {
     }
 
     /**
-     * Waits for the next renewal. The first times and at intervals, announces the addresses to the network before. Returns false when the renewal has ended.
+     * Waits for the next renewal, and returns false if the renewal was stopped. In the first rounds, and periodically
+     * after that, announces the addresses to the network before waiting.
      */
     private boolean awaitRenewal(int round) throws InterruptedException {
         if ((round < ANNOUNCEMENTS || round % REFRESH_ROUNDS == 0) && lifetime() > 0) {
@@ -209,7 +231,10 @@ public final class HeldAddresses {
         return ended;
     }
 
-    /** Waiting for the network for each of several addresses takes longer than their lifetime. The regular renewal reports a failure. */
+    /**
+     * Renews the addresses between network waits, because waiting for each of several addresses can take longer than
+     * their lifetime. A failure is ignored, because the regular renewal reports it.
+     */
     private void renewIfDue(List<PlacedAddress> assigned) throws InterruptedException {
         if (nanos.getAsLong() - renewedNanos >= RENEWAL_NANOS) {
             var unused = renew(assigned);
@@ -229,8 +254,9 @@ public final class HeldAddresses {
     }
 
     /**
-     * Checks for other hosts with the same address. If the first check finds one, that host keeps the address. A later one is reported, and
-     * the address is announced again to bring clients back.
+     * Checks whether another host uses one of the addresses. A conflict in the first check becomes a {@link #problem},
+     * so the other host keeps the address. A later conflict is only reported, and the address is announced again to
+     * bring clients back.
      */
     private void findConflict(boolean isFirst) throws InterruptedException {
         Optional<String> found = Optional.empty();
@@ -249,7 +275,10 @@ public final class HeldAddresses {
         }
     }
 
-    /** Returns the lifetime of an address in seconds; 0 if this node may no longer hold the package. */
+    /**
+     * Returns the lifetime for an address in seconds, or 0 if this node's lease may have expired. Also records the
+     * earliest time at which another node could run the package.
+     */
     private synchronized int lifetime() {
         long now = nanos.getAsLong();
         Duration left = free.get();

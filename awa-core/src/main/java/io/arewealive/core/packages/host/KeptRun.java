@@ -11,23 +11,29 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Passes on what the {@link StopSupervisor} knows about a package that outlasts its server: the marks and control groups of its processes, and its
- * addresses. The stop of the run that adopts the package then covers them.
+ * Saves the {@link StopSupervisor}'s files for a package that keeps running while its server restarts: the marks and
+ * control groups of its processes, and its addresses. The run that adopts the package restores these files, so that its
+ * stop also covers the adopted processes and addresses.
  *
- * @param directory holds the copies for one package
+ * @param directory the directory with the copies for one package
  */
 public record KeptRun(Path directory) {
     private static final String MARKS = "marks";
     private static final List<String> FILES = List.of(MARKS, "start", "addresses");
 
-    /** Returns whether systemd may be shutting the host down, and would end the package in any order. */
+    /**
+     * Returns true if systemd may be shutting down the host. It would then terminate the package's processes in an
+     * arbitrary order.
+     */
     public static boolean mayHostBeStopping(NodeExec exec) throws InterruptedException {
         return Files.exists(Path.of("/run/systemd/system"))
                 && mayHostBeStopping(
                         exec, ProgramCall.of(List.of("systemctl", "is-system-running"), Duration.ofSeconds(5)));
     }
 
-    /** A systemd that is too busy to answer may be busy with the shutdown. */
+    /**
+     * Runs the query, and treats a missing response as a shutdown, because the shutdown may be what keeps systemd busy.
+     */
     static boolean mayHostBeStopping(NodeExec exec, ProgramCall query) throws InterruptedException {
         Execution answer = exec.runUnrecorded("systemctl", query.forPackage());
         return answer.exitCode().isEmpty() || answer.out().strip().equals("stopping");

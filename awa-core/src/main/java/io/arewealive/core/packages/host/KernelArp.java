@@ -12,33 +12,40 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends ARP requests for IPv4 through the kernel, since Java has no raw sockets: before the kernel can deliver a datagram it broadcasts a
- * request for the link-layer address of the destination. Every host on the network updates its ARP cache from that request (RFC 826).
+ * Makes the kernel send IPv4 ARP requests, because Java has no raw sockets. Before the kernel can deliver a datagram,
+ * it broadcasts a request for the destination's link-layer address. Every host on the network updates its ARP cache
+ * from that request (RFC 826).
  */
 final class KernelArp {
 
     private static final int DISCARD_PORT = 9;
 
-    /** Several destinations, because the kernel sends no request for its own address, or for one that it has just resolved. */
+    /**
+     * Bit masks that derive neighbor addresses from an address. There are several, because the kernel sends no request
+     * for its own address, or for an address that it has just resolved.
+     */
     private static final int[] HOST_BITS = {0x55, 0x2a, 0x7f};
 
     private KernelArp() {}
 
-    /** Requests the link-layer address of a host; the reply appears in the kernel's neighbour table. */
+    /** Requests the link-layer address of a host; the reply appears in the kernel's neighbor table. */
     static void resolve(InetAddress host) throws IOException {
         try (var socket = new DatagramSocket()) {
             send(socket, host);
         }
     }
 
-    /** Announces an address of this host, by a request for a neighbour that has it as its source. */
+    /** Announces an address of this host, by causing an ARP request for a neighbor with that address as the sender. */
     static void announce(InetAddress own, InetAddress neighbour) throws IOException {
         try (var socket = new DatagramSocket(new InetSocketAddress(own, 0))) {
             send(socket, neighbour);
         }
     }
 
-    /** Returns other addresses of the network; none if it has no room for them, because a datagram would leave the network then. */
+    /**
+     * Returns a few other addresses in the same network. The list is empty if the network is too small, because a
+     * datagram to any other address would leave the network.
+     */
     static List<InetAddress> neighbours(InetAddress own, int length) throws UnknownHostException {
         List<InetAddress> neighbours = new ArrayList<>();
         for (int bits : length < Integer.SIZE - 1 ? HOST_BITS : new int[0]) {
@@ -56,7 +63,7 @@ final class KernelArp {
         try {
             socket.send(new DatagramPacket(new byte[1], 1, destination, DISCARD_PORT));
         } catch (SocketException e) {
-            // an ICMP error for an earlier datagram; the ARP request was sent
+            // Ignore the ICMP error for an earlier datagram. The ARP request was sent.
         }
     }
 }

@@ -18,7 +18,10 @@ public final class LinkMonitor {
     private static final Duration FLAP = Duration.ofSeconds(1);
     private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(10);
 
-    /** The last known ones, because a network manager removes the addresses by which they are found when the link is lost. */
+    /**
+     * The last known interface of each address. It is remembered because an interface is found by its IP addresses,
+     * which a network manager removes when the link is lost.
+     */
     private final Map<ServiceAddress, String> devices = new HashMap<>();
 
     private List<ServiceAddress> searched = List.of();
@@ -26,7 +29,7 @@ public final class LinkMonitor {
     private OptionalLong downNanos = OptionalLong.empty();
     private Link link = Link.UNKNOWN;
 
-    /** Returns the worst state of the links. A loss counts when it has lasted a second. */
+    /** Returns the worst state among the links. A link counts as down only after it has been down for a second. */
     public Link read(List<ServiceAddress> addresses, long nanos) {
         if (!addresses.equals(searched) || nanos - searchedNanos > SEARCH_INTERVAL.toNanos()) {
             searched = addresses;
@@ -68,7 +71,7 @@ public final class LinkMonitor {
                 PlacedAddress.findDevice(address).ifPresent(device -> devices.put(address, device));
             }
         } catch (SocketException e) {
-            // the last known interfaces apply
+            // Keep using the last known interfaces.
         }
     }
 }

@@ -15,7 +15,7 @@ public interface PackageControl {
 
     String name();
 
-    /** Returns whether there is a command {@code fence}. Every script counts as having one. */
+    /** Returns true if there is a {@code fence} command. Every script counts as having one. */
     boolean hasFence();
 
     /**
@@ -26,18 +26,18 @@ public interface PackageControl {
     ResourceState status(NodeExec exec, PackageToken run, Duration timeout) throws InterruptedException;
 
     /**
-     * Runs a command and waits until it ends.
+     * Runs a command and waits until it exits.
      *
      * @param word the command: {@code start}, {@code stop} or {@code fence}
      * @param run the run of the package
-     * @param stays whether processes that the command starts may continue after it has ended
+     * @param stays true if the processes that the command starts may keep running after it has exited
      */
     Execution call(NodeExec exec, String word, PackageToken run, Duration timeout, boolean stays)
             throws InterruptedException;
 
     /**
-     * Returns a shell command that stops the package. It ends with 0 as soon as the status is that of a stopped package, and with 1 if the
-     * stop has failed. With {@code AWA_LOOK} it only checks the status once.
+     * Returns a shell command that stops the package. The command exits with 0 as soon as the status reports a stopped
+     * package, and with 1 if the stop has failed. If {@code AWA_LOOK} is set, it only checks the status once.
      */
     String stopLine(PackageToken run);
 
@@ -53,36 +53,47 @@ public interface PackageControl {
                 .map(unit -> unit.prelude() + commands + "wait");
     }
 
-    /** Returns a unit that systemd is still stopping, and for whose stop no operator has set a limit. Asks systemd, and waits briefly. */
+    /**
+     * Returns a unit that systemd is still stopping and that has no stop timeout set by an operator. Blocks briefly
+     * while it queries systemd.
+     */
     default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
         return Optional.empty();
     }
 
-    /** Returns what to add to the message about a failed command, if the file suggests a cause; otherwise an empty text. */
+    /**
+     * Returns a likely cause to append to the message about a failed command; an empty string if the file suggests
+     * none.
+     */
     default String doubt(String word) {
         return "";
     }
 
-    /** Describes how a command has ended, as the end of a sentence. */
+    /** Describes the outcome of a command, as the end of a sentence. */
     default String describe(String word, Execution execution) {
         return ExitDescriptions.describe(execution) + (execution.isDone() ? "" : doubt(word));
     }
 
-    /** Returns why the command {@code fence} is expected to fail, with the remedy. It may read a file, but runs nothing. */
+    /**
+     * Returns why the {@code fence} command is expected to fail, with the remedy. May read a file, but runs nothing.
+     */
     default Optional<String> fenceWarning() {
         return Optional.empty();
     }
 
-    /** Returns what to add to the message about a failed {@link #stopLine} with this output. */
+    /** Returns the details to append to the message about a failed {@link #stopLine}, given its output. */
     default String describeStop(String output) {
         String doubt = doubt("stop");
         return ExitDescriptions.lastLine(output) + (doubt.isEmpty() ? doubt("status") : doubt);
     }
 
-    /** Logs the output of a start or a stop. Only resources do that, because their passwords are known and can be removed. */
+    /**
+     * Logs the output of a start or a stop. Only packages with resources log it, because their passwords are known and
+     * can be masked.
+     */
     default void log(String output) {}
 
-    /** Returns the resources, in the order in which they start; none if the package has commands instead. */
+    /** Returns the resources in start order; empty if the package has commands instead. */
     default List<Resource> resources() {
         return List.of();
     }

@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the packages that this node can run: those for which it has a control script, or the right to assign their addresses.
+ * Finds the control for each package. This node can run a package if it has the package's control script, or permission
+ * to assign the package's addresses.
  */
 public final class PackageControls {
 
@@ -46,16 +47,17 @@ public final class PackageControls {
     }
 
     /**
-     * What this node has for a package.
+     * The result of looking up a package's control on this node.
      *
-     * @param control empty if this node cannot or may not run it
-     * @param defect why it cannot run, if this node has its control script or is named for it
-     * @param fenceWarning why its fence command is expected to fail, if that would be called
+     * @param control the control; empty if this node cannot or may not run the package
+     * @param defect why this node cannot run the package; present only if the node has the control script or the
+     *     definition names the node
+     * @param fenceWarning why the fence command is expected to fail; present only if the command would be used
      */
     public record Found(Optional<PackageControl> control, Optional<String> defect, Optional<String> fenceWarning) {
         public static final Found NOTHING = new Found(Optional.empty(), Optional.empty(), Optional.empty());
 
-        /** Returns its systemd units, as in {@code systemd:nginx}. */
+        /** Returns the package's systemd units, in the form {@code systemd:nginx}. */
         public List<String> units() {
             return control.stream()
                     .flatMap(each -> each.resources().stream())
@@ -74,7 +76,7 @@ public final class PackageControls {
                 script = ControlScript.find(settings.scripts().get(), name, threads.node());
             }
             defect = script.flatMap(ControlScript::refusal);
-        } catch (IOException | RuntimeException e) { // whatever a file contains, it affects only its package
+        } catch (IOException | RuntimeException e) { // a broken file must affect only its own package
             defect = Optional.of(FailureText.firstLine(e));
         }
         boolean isMissing = definition.scripted() && script.isEmpty();
@@ -98,8 +100,8 @@ public final class PackageControls {
     }
 
     /**
-     * Returns why the addresses of a package are not allowed. Any client may write definitions, so the configuration of this node limits
-     * which addresses of its host they can change.
+     * Returns why this node may not assign a package's addresses; empty if it may. Any client may write definitions, so
+     * this node's own configuration limits the addresses that they can add to its host.
      */
     private Optional<String> refusal(PackageDefinition definition) {
         return definition.addresses().stream()

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * Identifies one start of a package.
  *
  * @param token the fencing token of the node that holds the package
- * @param attempt the number of the start with this token, from 0
+ * @param attempt the number of the start with this token, counted from 0
  * @param before the name of the previous node, if known
- * @param run the value that marks all processes of this run, and no others on this host
- * @param closed the file that forbids this start when it exists
- * @param started the file to which the start of each resource adds its process id
- * @param addresses the file that lists the service addresses to remove after the run
+ * @param run the value that marks all processes of this run, and no other processes on this host
+ * @param closed the file whose existence forbids this start
+ * @param started the file to which each start command appends its process id
+ * @param addresses the file that lists the virtual IP addresses to remove after the run
  */
 public record PackageToken(
         long token, int attempt, Optional<String> before, String run, Path closed, Path started, Path addresses) {
@@ -33,8 +33,9 @@ public record PackageToken(
     public static final PackageToken NONE = new PackageToken(0, 0, Optional.empty(), "", NO_FILE, NO_FILE, NO_FILE);
 
     /**
-     * The start writes its process id and control group to a file, and only then checks whether it is forbidden. So the process that
-     * forbids it either finds the id, or the start sees the mark and ends.
+     * A wrapper script that first writes its process id and control group to a file, and only then checks whether the
+     * start is forbidden. In a race with a stop, either the stop supervisor finds the process id, or the wrapper sees
+     * the {@code closed} file and exits.
      */
     private static final String START_SCRIPT = "echo \"$$ ${" + ProgramRunner.GROUP_VARIABLE
             + "-}\" >>\"$1\"; [ ! -e \"$2\" ] || exit " + FORBIDDEN + "; shift 2; exec \"$@\"";
@@ -47,8 +48,8 @@ public record PackageToken(
     /**
      * Creates the token of a start.
      *
-     * @param here identifies the packages of this start of this node among all on the host
-     * @param mark returns a file for the number of the run and an extension
+     * @param here the prefix that distinguishes this server's package processes from all others on the host
+     * @param mark returns the file for a run number and a file name extension
      */
     public static PackageToken of(
             long token, int attempt, Optional<String> before, String here, BiFunction<Long, String, Path> mark) {
@@ -63,7 +64,9 @@ public record PackageToken(
                 mark.apply(number, "addresses"));
     }
 
-    /** Returns a token for commands that concern another node which holds the package, and start nothing. */
+    /**
+     * Returns a token for commands that act on the package's previous node and start nothing, such as {@code fence}.
+     */
     public static PackageToken before(String node, long token) {
         return new PackageToken(token, 0, Optional.of(node), "", NO_FILE, NO_FILE, NO_FILE);
     }
@@ -91,12 +94,15 @@ public record PackageToken(
         return Map.of("AWA_TOKEN", Long.toString(token), "AWA_PACKAGE_RUN", run, "AWA_BEFORE", before.orElse(""));
     }
 
-    /** Returns the command line of the start itself, which the stop supervisor can also find by its process id. */
+    /** Wraps a start command, so that the stop supervisor can forbid it and can also find it by its process id. */
     List<String> marked(String... argv) {
         return marked(started, argv);
     }
 
-    /** Returns the command line of an auxiliary program, which is forbidden after the stop like the start. */
+    /**
+     * Wraps an auxiliary program. Like a start command, it is forbidden once the stop has begun, but its process id is
+     * not recorded.
+     */
     List<String> auxiliary(String... argv) {
         return marked(NO_FILE, argv);
     }

@@ -27,14 +27,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A service address on a network interface of this host, for one run of a package. Uses {@code ip}, and {@code arping} of iputils where it
- * is installed.
+ * A virtual IP address on a network interface of this host, for one run of a package. Uses {@code ip}, and also
+ * {@code arping} from iputils if it is installed.
  */
 final class PlacedAddress {
     /** The lifetime of an address that does not expire. */
     static final int FOREVER = Integer.MAX_VALUE;
 
-    /** The required programs are in directories that the PATH of a service may lack. */
+    /**
+     * The search path, extended by the sbin directories. They contain the required programs, and a service's PATH may
+     * lack them.
+     */
     private static final String PATH =
             Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin") + ":/usr/sbin:/sbin";
 
@@ -43,7 +46,7 @@ final class PlacedAddress {
     /** An address that an earlier run left behind expires within this time. */
     private static final Duration EXPIRY_TIMEOUT = Duration.ofSeconds(7);
 
-    /** The metric of a route that yields to those of the host. */
+    /** A high route metric, so that the host's own routes take precedence. */
     private static final String LAST_RESORT = "4096";
 
     private static final String UNCHECKED = "AWA cannot detect whether another host uses";
@@ -56,23 +59,28 @@ final class PlacedAddress {
     private final PackageToken run;
     private final ServiceAddress address;
     private final String device;
-    /** The network of another address of the interface that contains this one. */
+    /** The network of another address on the interface, if that network contains this address. */
     private final Optional<IpPrefix> network;
     /**
-     * A host prefix if the interface has another address in the same network. Otherwise this address could become the primary one, and the
-     * kernel deletes the secondary addresses of a network together with the primary one.
+     * The address with the prefix length that is actually assigned. This is a host prefix if the interface has another
+     * address in the same network. Otherwise this address could become the primary address, and the kernel deletes a
+     * network's secondary addresses together with the primary address.
      */
     private final IpPrefix placed;
 
     private final NodeExec exec;
     private final LongSupplier nanos;
 
-    /** What does not work for this address, by the command or setting. */
+    /** The current faults of this address, by the command or setting that has failed. */
     private final Map<String, String> faults = new ConcurrentHashMap<>();
 
     private OptionalLong validUntilNanos = OptionalLong.empty();
 
-    /** @throws IOException if no network interface of this host is suitable */
+    /**
+     * Chooses the interface and the prefix length for an address, without assigning the address yet.
+     *
+     * @throws IOException if no network interface of this host is suitable
+     */
     PlacedAddress(PackageToken run, ServiceAddress address, NodeExec exec, LongSupplier nanos) throws IOException {
         this.run = run;
         this.address = address;
@@ -89,7 +97,9 @@ final class PlacedAddress {
         enableAnnouncements();
     }
 
-    /** Returns the interface of this host to which the address is assigned. */
+    /**
+     * Returns the interface for the address: the configured one, or else one that has an address in the same network.
+     */
     static Optional<String> findDevice(ServiceAddress address) throws SocketException {
         return address.device().isPresent()
                 ? address.device()
@@ -99,7 +109,7 @@ final class PlacedAddress {
                         .findFirst();
     }
 
-    /** Returns the network of another address of this interface, if it contains the service address. */
+    /** Returns the network of another address on this interface, if that network contains the virtual IP address. */
     private static Optional<IpPrefix> networkOn(ServiceAddress address, NetworkInterface device) {
         return device.getInterfaceAddresses().stream()
                 .filter(own -> !own.getAddress().equals(address.prefix().address()) && own.getNetworkPrefixLength() > 0)
@@ -113,7 +123,10 @@ final class PlacedAddress {
         return placed + " " + device;
     }
 
-    /** Rejects an address that the host has permanently, because it would be removed together with the package. */
+    /**
+     * Throws an exception if the host already has the address and it does not expire. Such an address belongs to the
+     * host, and would be removed together with the package.
+     */
     void requireNotOwn() throws IOException, InterruptedException {
         long until = nanos.getAsLong() + EXPIRY_TIMEOUT.toNanos();
         while (NetworkInterface.getByInetAddress(address.prefix().address()) != null) {
@@ -125,7 +138,9 @@ final class PlacedAddress {
         }
     }
 
-    /** Assigns the address to the interface, or renews its lifetime. Returns the problem. */
+    /**
+     * Assigns the address to the interface, or renews its lifetime. Returns the reason for a failure; empty on success.
+     */
     Optional<String> assign(int seconds) throws InterruptedException {
         String time = seconds == FOREVER ? "forever" : Integer.toString(seconds);
         long now = nanos.getAsLong();
@@ -147,14 +162,18 @@ final class PlacedAddress {
         }
         boolean isLate = seconds != FOREVER
                 && put.outcome() == ExecutionOutcome.NOT_BEGUN
-                && isWithinLifetime(); // there is time for another renewal before it expires
+                && isWithinLifetime(); // ip could not start, but the next renewal may be in time
         return put.isDone() || isLate || put.exitCode().equals(OptionalLong.of(PackageToken.FORBIDDEN))
                 ? Optional.empty()
                 : Optional.of("its address " + ip() + " cannot be assigned to " + device + ": "
                         + put.err().strip());
     }
 
-    /** The address that provided the route may have been that of another package, and have left. The kernel removes this route with this address. */
+    /**
+     * Adds a route to the address's network if the interface has no other address in that network anymore. The address
+     * that provided the route may have belonged to another package, which has since moved away. The kernel removes the
+     * added route together with this address.
+     */
     private void keepRoute(int seconds) throws InterruptedException {
         try {
             if (!placed.equals(address.prefix()) && findNetwork().isEmpty()) {
@@ -187,7 +206,7 @@ final class PlacedAddress {
                 note("ip route", routed, routed.err().contains("File exists"), "clients in its network may not reach");
             }
         } catch (IOException e) {
-            // the interface is gone, which the next renewal reports
+            // The interface is gone. The next renewal reports that.
         }
     }
 
@@ -195,7 +214,10 @@ final class PlacedAddress {
         return Optional.ofNullable(NetworkInterface.getByName(device)).flatMap(each -> networkOn(address, each));
     }
 
-    /** The kernel announces a new IPv6 address only with this setting. The sandbox of the shipped unit does not allow the change. */
+    /**
+     * Enables {@code ndisc_notify}, without which the kernel does not announce a new IPv6 address. Records a fault if
+     * the change is denied, as it is in the sandbox of AWA's own systemd unit.
+     */
     private void enableAnnouncements() {
         if (!isIpv6()) {
             return;
@@ -226,12 +248,15 @@ final class PlacedAddress {
         var unused = call(CALL_TIMEOUT, "ip", "address", "del", placed.toString(), "dev", device);
     }
 
-    /** Detects a host that already uses the address, before it is assigned here; for IPv6 the kernel does that. Returns the problem. */
+    /**
+     * Checks whether another host uses the address before it is assigned here, and returns the conflict, if any. For
+     * IPv6, the kernel performs this check.
+     */
     Optional<String> duplicate(Duration answer) throws InterruptedException {
         if (isIpv6()) {
             return Optional.empty();
         }
-        var unused = call(CALL_TIMEOUT, "ip", "neighbour", "delete", ip(), "dev", device); // of the previous node
+        var unused = call(CALL_TIMEOUT, "ip", "neighbour", "delete", ip(), "dev", device); // stale entry
         try {
             KernelArp.resolve(address.prefix().address());
         } catch (IOException e) {
@@ -244,7 +269,10 @@ final class PlacedAddress {
         return neighbour.find() ? Optional.of(isTaken(neighbour.group(1) + " answers")) : Optional.empty();
     }
 
-    /** Detects a second host while the address is assigned here, which only {@code arping} of iputils can do. Returns the problem. */
+    /**
+     * Checks whether another host uses the address while it is assigned here, and returns the conflict, if any. This
+     * requires {@code arping} from iputils.
+     */
     Optional<String> conflict(Duration answer) throws InterruptedException {
         if (isIpv6()) {
             return Optional.empty();
@@ -252,15 +280,16 @@ final class PlacedAddress {
         Execution asked = call(answer, "arping", "-D", "-c", "1", "-I", device, ip());
         Matcher reply = REPLY.matcher(asked.out());
         boolean hasReply = reply.find();
-        note("arping", asked, hasReply || asked.exitCode().equals(NOT_INSTALLED), UNCHECKED); // it is optional
+        note("arping", asked, hasReply || asked.exitCode().equals(NOT_INSTALLED), UNCHECKED); // arping is optional
         return hasReply && isOfAnotherHost(reply.group(1))
                 ? Optional.of(isTaken(reply.group(1) + " answers"))
                 : Optional.empty();
     }
 
     /**
-     * Linux answers for its addresses on every interface, so a host with two interfaces on one switch replies to itself. {@link
-     * NetworkInterface} omits interfaces without an IP address, which reply too.
+     * Returns true if a hardware address belongs to no interface of this host. Linux answers for its addresses on every
+     * interface, so a host with two interfaces on one switch replies to itself. This uses {@code ip}, because
+     * {@link NetworkInterface} omits interfaces without an IP address, which also reply.
      */
     private boolean isOfAnotherHost(String hardwareAddress) throws InterruptedException {
         Execution links = call(CALL_TIMEOUT, "ip", "-brief", "link", "show");
@@ -269,14 +298,15 @@ final class PlacedAddress {
     }
 
     /**
-     * Waits until the kernel has verified that no other host has an IPv6 address; programs cannot listen on it before. Returns the problem.
+     * Waits for the kernel's duplicate address detection of an IPv6 address, because programs cannot listen on the
+     * address before it completes. Returns the reason for a failure; empty on success.
      */
     Optional<String> awaitUnique() throws InterruptedException {
         long until = nanos.getAsLong() + UNIQUE_TIMEOUT.toNanos();
         while (isIpv6()) {
             Execution listed = call(CALL_TIMEOUT, "ip", "-o", "address", "show", "dev", device, "to", ip());
             String shown = listed.out();
-            // The kernel deletes a duplicate that has a lifetime, instead of marking it.
+            // If a duplicate address has a limited lifetime, the kernel deletes it instead of marking it as dadfailed.
             boolean isDeleted = listed.isDone() && shown.isBlank() && isWithinLifetime();
             if (isDeleted || shown.contains("dadfailed")) {
                 return Optional.of(isTaken("another host answers"));
@@ -292,32 +322,32 @@ final class PlacedAddress {
         return Optional.empty();
     }
 
-    /** Announces the address to the network; for IPv6 the kernel does that. */
+    /** Announces the address to the network. The kernel announces IPv6 addresses itself. */
     void announce(Duration most) throws InterruptedException {
         if (isIpv6()) {
-            enableAnnouncements(); // an operator may have set it meanwhile
+            enableAnnouncements(); // an operator may have enabled the setting in the meantime
             return;
         }
         try {
             for (InetAddress neighbour : KernelArp.neighbours(
                     address.prefix().address(), network.orElse(placed).length())) {
-                // The kernel sends no request for a host that is in its cache.
+                // Flush the entry first, because the kernel sends no request for a host that is in its cache.
                 Execution flushed =
                         call(CALL_TIMEOUT, "ip", "neighbour", "flush", "to", neighbour.getHostAddress(), "dev", device);
                 note("ip neighbour flush", flushed, false, "clients may be slow to follow");
                 KernelArp.announce(address.prefix().address(), neighbour);
             }
         } catch (IOException e) {
-            // the address expired, or the interface is down
+            // The address has expired, or the interface is down.
         }
         var unused = call(most, "arping", "-U", "-c", "1", "-I", device, ip());
     }
 
     /**
-     * Keeps the failure of a program until its next call succeeds.
+     * Records a fault if a program has failed, and otherwise clears the program's previous fault.
      *
-     * @param isExpected whether its exit code is an answer
-     * @param consequence a sentence that lacks only the address at its end
+     * @param isExpected true if a nonzero exit code is a valid answer rather than a failure
+     * @param consequence the beginning of the fault message, to which the address is appended
      */
     private void note(String program, Execution call, boolean isExpected, String consequence) {
         if (call.outcome() == ExecutionOutcome.FAILED
@@ -330,7 +360,7 @@ final class PlacedAddress {
         }
     }
 
-    /** Returns what does not work for this address, although it is in use. Thread-safe. */
+    /** Returns the faults that impair this address without preventing its use. Thread-safe. */
     List<String> faults() {
         return List.copyOf(new TreeMap<>(faults).values());
     }

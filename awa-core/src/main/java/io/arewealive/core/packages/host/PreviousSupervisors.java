@@ -16,21 +16,27 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The stop supervisors of an earlier start of this node, which may still be stopping packages. They are identified once, before this start
- * has one of its own. Not thread-safe.
+ * Tracks the stop supervisors of this node's previous process, which may still be stopping packages. They are
+ * identified once, before this process starts its own supervisors. Not thread-safe.
  */
 public final class PreviousSupervisors {
     private static final AsyncLogger LOG = AsyncLogger.of(PreviousSupervisors.class);
     private static final Duration MARGIN = Duration.ofMinutes(2);
 
-    /** A supervisor tries a stop twice, and each time may also wait that long for the status. */
+    /**
+     * How many stop timeouts one package can take. A supervisor tries a stop twice, and each attempt may be followed by
+     * a status check with the same timeout.
+     */
     private static final int LIMITS_PER_STOP = 4;
 
     private final Threads threads;
     private final long sinceNanos;
     private final Map<Path, Long> pids = new HashMap<>();
 
-    /** Finds the shells that use these directories, and tells them to leave the packages that they cannot stop to this process. */
+    /**
+     * Finds the supervisors that use these directories, and tells them to stop retrying failed stops, which this
+     * process takes over.
+     */
     public PreviousSupervisors(Threads threads, List<Path> directories) {
         this.threads = threads;
         this.sinceNanos = threads.nowNanos();
@@ -44,7 +50,10 @@ public final class PreviousSupervisors {
         }
     }
 
-    /** Forgets the shells that have ended, and all of them once they have had the time to stop these packages. */
+    /**
+     * Forgets the supervisors that have exited. Gives up on the remaining supervisors once they have had enough time to
+     * stop all these packages.
+     */
     public void update(Collection<PackageDefinition> definitions) {
         pids.entrySet().removeIf(each -> !isSupervisor(each.getValue(), each.getKey()));
         if (pids.isEmpty()) {
@@ -66,7 +75,10 @@ public final class PreviousSupervisors {
         return !pids.isEmpty();
     }
 
-    /** Reads the arguments itself, because {@link ProcessHandle.Info} omits all that follow an empty one. */
+    /**
+     * Returns true if the process is a supervisor for this directory. Reads the arguments from {@code /proc}, because
+     * {@link ProcessHandle.Info} omits all arguments after an empty one.
+     */
     private static boolean isSupervisor(long pid, Path directory) {
         try {
             Path arguments = Path.of("/proc", Long.toString(pid), "cmdline");
@@ -77,7 +89,7 @@ public final class PreviousSupervisors {
         }
     }
 
-    /** The encoding of other characters depends on the locale of the former process. */
+    /** Removes non-ASCII characters, because their encoding depends on the locale of the previous process. */
     private static String ascii(String text) {
         return text.replaceAll("\\P{ASCII}", "");
     }

@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
 /**
  * Controls the resources of a package file.
  *
- * @param script the file, which may also have a fence command
- * @param advised the time limits that the agents advise. The probe that precedes each start fills it; thread-safe
+ * @param script the package file, which may also have a fence command
+ * @param advised a thread-safe cache of the timeouts that the agents recommend. The probe that precedes each start
+ *     fills it
  */
 record ResourceControl(
         ControlScript script, PackageDefinition definition, Map<Resource, Map<ResourceAction, Duration>> advised)
@@ -39,13 +40,16 @@ record ResourceControl(
 
     private static final Duration STOP_RESERVE = Duration.ofSeconds(5);
 
-    /** With less time, the agent {@code Filesystem} does not even try to unmount. */
+    /**
+     * The minimum time for stopping a resource. With less time, the agent {@code Filesystem} does not even try to
+     * unmount.
+     */
     private static final Duration SHORTEST_STOP = Duration.ofSeconds(2);
 
-    /** Sets {@code now} to the milliseconds since the host was started. */
+    /** Shell commands that set {@code now} to the milliseconds since the host booted. */
     private static final String CLOCK = "read -r up _ </proc/uptime; now=${up%.*}${up#*.}0; ";
 
-    /** Precedes the output of the stop of a resource. */
+    /** The prefix of the heading that precedes each resource's stop output. */
     private static final String STOPPING = "stopping ";
 
     @Override
@@ -97,7 +101,10 @@ record ResourceControl(
                 .forEach(line -> LOG.info("node={} package {}: {}", script.node(), name(), line));
     }
 
-    /** A limit in the file replaces the advice of the agents, and that of a resource comes first. */
+    /**
+     * Returns the timeout for one call, which is at most {@code left}. The resource's own timeout has the highest
+     * precedence, followed by the timeout in the package file, and then the agent's recommendation.
+     */
     private Duration limit(Resource resource, ResourceAction action, Duration left) {
         Duration usual = hasLimitInFile(action)
                 ? left
@@ -133,8 +140,11 @@ record ResourceControl(
     }
 
     /**
-     * A resource is stopped if its probe says so, or if its stop has succeeded and the probe does not contradict that, or if its agent
-     * cannot work and has not started it. The resources before one that is not stopped get no stop, because it still uses them.
+     * Returns a shell command that stops the resources in reverse order, and probes each resource after its stop.
+     *
+     * <p>A resource counts as stopped if its probe says so, if its stop has succeeded and the probe does not contradict
+     * that, or if its agent is unusable and has not started the resource. If a resource is not stopped, the command
+     * fails without stopping the earlier resources, because that resource still uses them.
      */
     @Override
     public String stopLine(PackageToken run) {
@@ -155,7 +165,10 @@ record ResourceControl(
         return line + "exit 0";
     }
 
-    /** Defines a function that sets {@code extra} to the milliseconds for which the stop is still extended, and moves {@code end} with it. */
+    /**
+     * Defines a shell function that sets {@code extra} to the remaining milliseconds of the stop extension, and
+     * postpones the deadline {@code end} accordingly.
+     */
     private static String extensionFunction(PackageToken run) {
         return "extension() { extra=; read -r extra 2>/dev/null <"
                 + ShellText.quoted(run.file(StopSupervisor.EXTENSION).toString()) + "; " + CLOCK
@@ -163,8 +176,9 @@ record ResourceControl(
     }
 
     /**
-     * Returns the commands that stop a resource and set {@code code}. A unit that runs out of time is asked again while the stop is extended:
-     * the time limit has only ended {@code systemctl}, and systemd has continued.
+     * Returns the commands that stop a resource and set {@code code}. If the stop of a unit times out while the stop is
+     * extended, the call is repeated: the timeout has only killed {@code systemctl}, and systemd is still stopping the
+     * unit.
      */
     private String stopCommand(int index) {
         Resource resource = resources().get(index);
@@ -190,8 +204,9 @@ record ResourceControl(
     }
 
     /**
-     * Returns the commands that set {@code millis} to the milliseconds for the stop of a resource. Agents become forceful shortly before their
-     * end. So each gets the time that is left, less a reserve for those that stop after it, but at least an equal share.
+     * Returns the commands that set {@code millis} to the stop timeout of a resource, in milliseconds. Agents resort to
+     * force shortly before their timeout. Each resource therefore gets the remaining time minus a reserve for the
+     * resources that stop after it, but at least an equal share.
      */
     private String stopTime(int index) {
         long reserve = resources().stream()
@@ -225,7 +240,7 @@ record ResourceControl(
         return "";
     }
 
-    /** The calls for one command, which share its time limit. */
+    /** The resource calls that make up one command. They share the command's timeout. */
     private final class Calls {
         private final NodeExec exec;
         private final PackageToken run;
@@ -256,8 +271,9 @@ record ResourceControl(
         }
 
         /**
-         * A resource that was started by hand since the last probe must not be adopted: it would use the directory beneath the mount that
-         * starts before it. Returns the failure.
+         * Stops a resource that is already running, and returns the failure, if any. A resource that was started
+         * manually since the last probe must not be adopted, because it would use the directory beneath a mount that
+         * starts before it.
          */
         private Optional<Execution> stopIfRunning(Resource resource) throws InterruptedException {
             if (!runs(stateOf(resource, call(resource, ResourceAction.MONITOR, Duration.ZERO)))) {
@@ -278,7 +294,7 @@ record ResourceControl(
                     Files.writeString(run.unstarted(index), "");
                 }
             } catch (IOException e) {
-                // they count as started
+                // Without their marker files, the resources count as started.
             }
         }
 
@@ -299,7 +315,7 @@ record ResourceControl(
                 ResourceState state = stateOf(resource, status);
                 if (state instanceof ResourceState.Degraded) {
                     worst = new ResourceState.Degraded(resource.label() + " is degraded" + reason(resource, status));
-                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) { // its stop would fail, too
+                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) { // a stop would also fail
                     worst = new ResourceState.Degraded(resource.label() + " is unknown: its agent is missing");
                 } else if (state instanceof ResourceState.Unknown) {
                     return StatusAnswers.uncheckable(describeFailure(resource, status));
@@ -310,7 +326,10 @@ record ResourceControl(
             return worst;
         }
 
-        /** An agent that cannot work here must not hide another resource that runs. */
+        /**
+         * Probes the resources, and reports the package as running if any resource is running. The loop continues after
+         * an unusable agent, so that the agent cannot hide a running resource.
+         */
         ResourceState probe() throws InterruptedException {
             Optional<ResourceState> unusable = Optional.empty();
             Optional<ResourceState> unclear = Optional.empty();
@@ -334,7 +353,7 @@ record ResourceControl(
                     advised.put(resource, resource.inspect(exec, resources()).limits());
                 }
             } catch (IOException e) {
-                // the limits of the package apply, and the probe reports an agent that is missing
+                // The package's timeouts apply instead. If the agent is missing, the probe reports that.
             }
         }
 
@@ -357,7 +376,10 @@ record ResourceControl(
             return execution;
         }
 
-        /** The braces keep the shell from running a line of which it has received only a part. */
+        /**
+         * Runs a command line in a shell, which reads it from standard input. The braces prevent the shell from running
+         * a line that it has received only partly.
+         */
         private Execution shell(String line, Duration limit, boolean stays) throws InterruptedException {
             var job = new ProgramCall(
                     stays ? run.marked("/bin/sh") : List.of("/bin/sh"),

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds mistakes in the text of a control script, since a call of {@code fence} could switch a host off. It knows only the usual forms. */
+/**
+ * Finds mistakes in a control script by reading its text, because a test call of {@code fence} could power off a host.
+ * Recognizes only the common script patterns.
+ */
 final class ScriptText {
     private static final int MAX_BYTES = 64 * 1024;
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|\\s)#.*");
@@ -17,7 +20,7 @@ final class ScriptText {
     private static final Pattern TOKEN = Pattern.compile(
             "(?<open>\\bcase\\s+\\S+\\s+in\\b)|(?<close>\\besac\\b)|(?<start>\\bstart[\"']?\\s*[|)])|(?<other>[\\s;(|]\\*\\s*\\))|(?<failure>\\bexit\\s+[1-9])");
 
-    /** How far a {@code case} has been read. */
+    /** The position of the scan within a {@code case} statement. */
     private enum Branch {
         BEFORE_START,
         AFTER_START,
@@ -36,7 +39,7 @@ final class ScriptText {
                             any -> script
                                     + " fails for the argument fence, so the loss of a host blocks the package; unless it needs a fence, add this line before *): fence) exit 0 ;;");
         } catch (IOException e) {
-            return Optional.empty(); // a program need not be readable
+            return Optional.empty(); // an executable does not have to be readable
         }
     }
 

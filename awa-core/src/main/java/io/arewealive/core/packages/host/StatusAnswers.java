@@ -5,7 +5,7 @@ import io.arewealive.core.packages.rules.ResourceState;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 
-/** Decodes the exit codes of status commands, once for control scripts and once for resource agents. */
+/** Maps the exit codes of control scripts and resource agents to a {@link ResourceState}. */
 final class StatusAnswers {
     /** The exit codes of a shell for a program that is not executable, or not installed. */
     private static final int NOT_EXECUTABLE = 126;

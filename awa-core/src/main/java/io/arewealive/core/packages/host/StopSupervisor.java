@@ -28,9 +28,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Controls a shell outside this process that stops its packages: on request, when the permission to run them expires, and when this process
- * has ended. It can be used until its secret is revealed: after it has sent the secret, or has been killed, it must be replaced.
- * Thread-safe.
+ * Controls the stop supervisor, a separate shell process that stops this server's packages. The supervisor stops
+ * packages on request, when its permission to run them expires, and when this process exits.
+ *
+ * <p>The supervisor proves to other nodes that all packages are stopped by sending a secret, which can be used only
+ * once. A supervisor that has sent its secret or has been killed must be replaced. Thread-safe.
  */
 public final class StopSupervisor implements AutoCloseable {
 
@@ -40,12 +42,18 @@ public final class StopSupervisor implements AutoCloseable {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration EXIT_GRACE = Duration.ofMillis(200);
 
-    /** The file with the process id of the shell. */
+    /** The name of the file with the supervisor's process id. */
     static final String PID = "pid";
-    /** Tells the shell of an earlier start to hand over packages that it could not stop. */
+    /**
+     * The name of the file that tells the previous process's supervisor to leave the packages that it could not stop to
+     * the new process.
+     */
     static final String SUCCESSOR_MARK = "next";
 
-    /** Ends the name of the file with the value of /proc/uptime, in hundredths of a second, until which a stop may continue. */
+    /**
+     * The extension of the file that holds the extended deadline of a stop, as a value of /proc/uptime in hundredths of
+     * a second.
+     */
     static final String EXTENSION = "extension";
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -60,10 +68,11 @@ public final class StopSupervisor implements AutoCloseable {
     private volatile boolean hasExpired;
 
     /**
-     * Starts the shell.
+     * Starts the supervisor's shell.
      *
-     * @param directory an existing directory that no other shell uses
-     * @param here identifies the packages of this start of this node among all on this host, including those of other clusters
+     * @param directory an existing directory that no other supervisor uses
+     * @param here the prefix that distinguishes this server's package processes from all others on this host, including
+     *     those of other clusters
      * @throws IOException if the host has no suitable shell
      */
     public StopSupervisor(Threads threads, Path directory, String here) throws IOException {
@@ -88,16 +97,16 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /**
-     * The runs on this node that stop before another one.
+     * The runs on this node that must stop before a given run.
      *
-     * @param first the {@link PackageToken#started} file of each
-     * @param limit how long the stop waits for them
+     * @param first the {@link PackageToken#started} file of each of these runs
+     * @param limit how long the stop waits for these runs
      */
     public record Order(List<Path> first, Duration limit) {
         public static final Order NONE = new Order(List.of(), Duration.ZERO);
     }
 
-    /** Sets for which runs the stop of a registered package waits. They may belong to the other supervisor of this node. */
+    /** Sets the runs that must stop before a registered package. They may belong to this node's other supervisor. */
     public void setOrder(long token, Order order) throws IOException {
         String files = order.first().stream()
                 .map(file -> " " + directory.relativize(file))
@@ -105,7 +114,10 @@ public final class StopSupervisor implements AutoCloseable {
         send("after " + token + " " + order.limit().toMillis() / 10 + files + "\n");
     }
 
-    /** Returns the digest of the secret that proves that the packages are stopped. It is published in advance. */
+    /**
+     * Returns the digest of the exit proof, which is the secret that the supervisor sends once all packages are
+     * stopped. The digest is published in advance, so that other nodes can verify the secret.
+     */
     public String exitProofDigest() {
         return CrashNotifier.digestOf(secret);
     }
@@ -114,12 +126,18 @@ public final class StopSupervisor implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Returns whether the permission has expired. The shell then stops all packages, and reads no further command. */
+    /**
+     * Returns true if the permission has expired. The supervisor then stops all packages, and reads no further
+     * commands.
+     */
     public boolean hasExpired() {
         return hasExpired;
     }
 
-    /** Returns whether the shell keeps running. One that no longer responds because its work is done gets a moment to end. */
+    /**
+     * Returns true if the supervisor is still running after a short wait. The wait lets a supervisor exit that has
+     * stopped responding because its work is done.
+     */
     public boolean keepsRunning() throws InterruptedException {
         return !process.waitFor(EXIT_GRACE.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -127,16 +145,20 @@ public final class StopSupervisor implements AutoCloseable {
     /**
      * Registers the stop command of a package. Must be called before the package is started.
      *
-     * @param trouble the secret of this run that the shell sends if it cannot stop the package after the end of this process
-     * @param stop a shell command without line breaks that ends with 0 when the package is stopped
-     * @param limit the time limit for the command
-     * @throws IOException if the shell does not confirm it
+     * @param trouble the run's secret, which the supervisor sends if it cannot stop the package after this process has
+     *     exited or the permission has expired
+     * @param stop a shell command without line breaks that exits with 0 when the package is stopped
+     * @param limit the timeout for the command
+     * @throws IOException if the supervisor does not confirm the registration
      */
     public void register(long token, Duration limit, String trouble, String stop) throws IOException {
         ask("held", token + "", stopArguments(limit, trouble, stop));
     }
 
-    /** Changes what was {@linkplain #register registered}, without waiting for a shell that may be busy stopping packages. */
+    /**
+     * Replaces a {@linkplain #register registered} stop command. Does not wait for a confirmation, because the
+     * supervisor may be busy stopping packages.
+     */
     public void replaceStop(long token, Duration limit, String trouble, String stop) throws IOException {
         send("held " + token + " " + stopArguments(limit, trouble, stop) + "\n");
     }
@@ -149,11 +171,11 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /**
-     * Extends the permission to run all packages. The supplier is called after the clock has been read, so that a pause between the two
-     * shortens the permission and does not extend it.
+     * Extends the permission to run all packages. The clock is read before the supplier is called, so that a process
+     * pause between the two shortens the permission instead of lengthening it.
      *
-     * @param time returns the duration; empty if the previous permission remains valid
-     * @return whether there was a new duration
+     * @param time returns the duration of the new permission; empty to keep the previous permission
+     * @return true if a new permission was sent
      */
     public boolean extendPermission(Supplier<Optional<Duration>> time) throws IOException {
         long now = uptime();
@@ -164,7 +186,7 @@ public final class StopSupervisor implements AutoCloseable {
         return more.isPresent();
     }
 
-    /** Returns the hundredths of a second since the host was started. */
+    /** Returns the time since the host booted, in hundredths of a second. */
     static long uptime() throws IOException {
         String seconds = Files.readString(UPTIME, US_ASCII).split(" ", -1)[0];
         return Math.round(Double.parseDouble(seconds) * HUNDREDTHS);
@@ -180,7 +202,7 @@ public final class StopSupervisor implements AutoCloseable {
         return stop(token, limit, () -> {});
     }
 
-    /** What the caller does about once a second while it waits for a stop. */
+    /** A callback that runs about once a second while the caller waits for a stop. */
     @FunctionalInterface
     public interface Poll {
         void run() throws InterruptedException;
@@ -208,10 +230,11 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /**
-     * Lets a stop in progress continue beyond its time limit. It is a file, because the stop command reads it, too. The clock is read first, so
-     * that a pause cannot add to the time.
+     * Lets a stop in progress continue beyond its timeout. The new deadline is written to a file, because the stop
+     * command also reads it. The clock is read before the supplier is called, so that a process pause cannot postpone
+     * the deadline.
      *
-     * @param time returns the time from now; zero leaves the deadline as it is
+     * @param time returns the remaining time from now; zero leaves the deadline unchanged
      */
     public void extendStop(long token, Supplier<Duration> time) throws IOException {
         long now = uptime();
@@ -221,7 +244,7 @@ public final class StopSupervisor implements AutoCloseable {
         }
     }
 
-    /** Writes in place and with a fixed length, so that no reader finds the file empty. */
+    /** Overwrites the file in place with a fixed-length value, so that a reader never finds the file empty. */
     private static void writeUptime(Path file, long hundredths) throws IOException {
         Files.writeString(
                 file,
@@ -231,14 +254,17 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /**
-     * Registers the shell command that kills the units of a package whose stop is late. By default, the deadline is the expiry of the
-     * permission plus the time limit of the stop.
+     * Registers the shell command that kills a package's units if the stop misses its deadline. By default, the
+     * deadline is the expiry of the permission plus the stop timeout.
      */
     public void registerKill(long token, String command) throws IOException {
         ask("kill", token + "", KILL_TIMEOUT.toSeconds() + " " + command);
     }
 
-    /** Sets the time from now after which the units are killed, or cancels the kill. The clock is read first, so that a pause adds no time. */
+    /**
+     * Sets the time from now after which the units are killed, or cancels the kill if the supplier returns empty. The
+     * clock is read before the supplier is called, so that a process pause cannot postpone the deadline.
+     */
     public void setKillDeadline(long token, Supplier<Optional<Duration>> time) throws IOException {
         long now = uptime();
         writeUptime(
@@ -255,7 +281,7 @@ public final class StopSupervisor implements AutoCloseable {
         }
     }
 
-    /** Returns whether the extension of a stop still lasts. */
+    /** Returns true if the stop has an extension that has not expired. */
     public boolean isExtended(long token) throws IOException {
         return uptime() < extendedUntil(token);
     }
@@ -269,7 +295,10 @@ public final class StopSupervisor implements AutoCloseable {
         }
     }
 
-    /** Returns how long ago this shell, or the one that it replaces, first found a registered package stopped. */
+    /**
+     * Returns how long ago this supervisor, or the one that it replaced, first found a registered package stopped;
+     * empty if it has not.
+     */
     public Optional<Duration> stoppedFor(long token) {
         try {
             long since = Long.parseLong(
@@ -280,7 +309,7 @@ public final class StopSupervisor implements AutoCloseable {
         }
     }
 
-    /** Returns the end of the output of the last stop command. */
+    /** Returns the tail of the last stop command's output. */
     public String output(long token) {
         try {
             byte[] all = Files.readAllBytes(directory.resolve(token + ".log"));
@@ -307,12 +336,17 @@ public final class StopSupervisor implements AutoCloseable {
         }
     }
 
-    /** Returns the prefix of the mark in the environment of all processes of a package; the number of the run follows. */
+    /**
+     * Returns the prefix of the mark in the environment of all package processes. The run number follows the prefix.
+     */
     public String here() {
         return here;
     }
 
-    /** Returns the path of a file of a run: the mark that forbids its start, the process id of the start, or the addresses. */
+    /**
+     * Returns the path of a run's file with the given extension, such as {@code closed}, {@code start} or
+     * {@code addresses}.
+     */
     public Path mark(long token, String end) {
         return directory.resolve(token + "." + end);
     }
@@ -364,28 +398,28 @@ public final class StopSupervisor implements AutoCloseable {
                         .ifPresent(future -> future.complete(stopped ? words[2] : ""));
             }
         } catch (IOException e) {
-            // the shell has ended
+            // The supervisor has exited.
         } finally {
             expected.values().forEach(future -> future.completeExceptionally(new IOException("it has ended")));
         }
     }
 
-    /** Closes the pipe to the shell. It then stops the remaining packages, as if this process had ended. */
+    /** Closes the pipe to the supervisor, which then stops the remaining packages as if this process had exited. */
     public void abandon() {
         try {
             process.getOutputStream().close();
         } catch (IOException e) {
-            // already ended
+            // The supervisor has already exited.
         }
     }
 
-    /** Ends the shell. Call it when no packages are registered. */
+    /** Tells the supervisor to exit. Call this only when no packages are registered. */
     @Override
     public void close() {
         try {
             ask("bye", "", "");
         } catch (IOException e) {
-            // already ended
+            // The supervisor has already exited.
         }
     }
 }

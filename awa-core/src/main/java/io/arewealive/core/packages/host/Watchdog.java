@@ -22,8 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the watchdog armed while a package that asks for it may run. A shell feeds it, so that the host survives the end of this process
- * if the {@link StopSupervisor} succeeds. Thread-safe.
+ * Keeps the watchdog armed while a package that requires it may be running. A separate shell process feeds the
+ * watchdog, so that the host is not reset if this process exits and the {@link StopSupervisor} stops the packages in
+ * time. Thread-safe.
  */
 public final class Watchdog implements AutoCloseable {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -42,7 +43,11 @@ public final class Watchdog implements AutoCloseable {
     private Optional<Thread> thread = Optional.empty();
     private boolean isClosed;
 
-    /** @param directory that of the stop supervisor */
+    /**
+     * Creates an instance without arming the watchdog.
+     *
+     * @param directory the stop supervisor's directory
+     */
     public Watchdog(Threads threads, NodeExec exec, WatchdogDevice device, Path directory) {
         this.threads = threads;
         this.exec = exec;
@@ -54,7 +59,9 @@ public final class Watchdog implements AutoCloseable {
         return device.resetTime();
     }
 
-    /** Returns why the watchdog cannot be armed. */
+    /**
+     * Returns why the watchdog cannot be armed; empty if it can. Tests the device unless it is already armed for a run.
+     */
     public synchronized Optional<String> refusal() throws InterruptedException {
         try {
             if (runs.isEmpty()) {
@@ -79,7 +86,10 @@ public final class Watchdog implements AutoCloseable {
         shell = Optional.empty();
     }
 
-    /** Other nodes rely on the reset for a run that an earlier process has left behind, and opening the device would prevent it. */
+    /**
+     * Deletes the deadline files of earlier runs. Throws an exception if the watchdog is about to reset the host for a
+     * run that a previous process left behind: other nodes rely on that reset, and opening the device would prevent it.
+     */
     private void forgetPreviousRuns() throws IOException {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(Files.createDirectories(directory), "*" + DEADLINE)) {
@@ -100,9 +110,10 @@ public final class Watchdog implements AutoCloseable {
     }
 
     /**
-     * Arms the watchdog for a run that is registered with the stop supervisor. Call {@link #release} even after a failure.
+     * Arms the watchdog for a run that is registered with the stop supervisor. Call {@link #release} even after a
+     * failure.
      *
-     * @param allowed returns within what time the run must be stopped; zero leaves the deadline as it is
+     * @param allowed returns the time within which the run must be stopped; zero leaves the deadline unchanged
      */
     public synchronized void arm(long run, Supplier<Duration> allowed) throws IOException, InterruptedException {
         Optional<String> refusal = refusal();
@@ -127,12 +138,16 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Sets the deadline of a run once, unless the watchdog is not armed for it. See {@link #arm}. */
+    /** Updates a run's deadline once. Does nothing if the watchdog is not {@linkplain #arm armed} for the run. */
     public synchronized void postpone(long run, Supplier<Duration> allowed) throws IOException {
         boolean unused = runs.containsKey(run) && extend(run, allowed);
     }
 
-    /** Overwrites the deadline in place, which also works on a full disk. The clock is read first, so that a pause cannot extend it. */
+    /**
+     * Writes a run's deadline, and returns false if no time is allowed. The file is overwritten in place, which also
+     * works on a full disk. The clock is read before the supplier is called, so that a process pause cannot postpone
+     * the deadline.
+     */
     private boolean extend(long run, Supplier<Duration> allowed) throws IOException {
         long now = StopSupervisor.uptime();
         Duration time = allowed.get();
@@ -178,7 +193,7 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Forgets a run that is stopped. The last one disarms the watchdog. */
+    /** Forgets a run that is stopped. Releasing the last run disarms the watchdog. */
     public synchronized void release(long run) {
         try {
             if (runs.remove(run) != null) {
@@ -192,7 +207,7 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Leaves the remaining runs to the shell, as if this process had ended. */
+    /** Leaves the remaining runs to the feeding shell, as if this process had exited. */
     @Override
     public void close() {
         Optional<Thread> running;
@@ -205,7 +220,7 @@ public final class Watchdog implements AutoCloseable {
                     shell.get().getOutputStream().close();
                 }
             } catch (IOException e) {
-                // already ended
+                // The shell has already exited.
             }
         }
         running.ifPresent(each -> Threads.join(each, SHELL_TIMEOUT));

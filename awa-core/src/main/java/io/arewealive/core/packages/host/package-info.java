@@ -1,4 +1,7 @@
-/** What acts on this host for packages: control files, resources, addresses, the stop supervisor, fences and the watchdog. */
+/**
+ * Performs the actions of packages on this host: control files, resources, addresses, the stop supervisor, fencing and
+ * the watchdog.
+ */
 @NullMarked
 package io.arewealive.core.packages.host;
 

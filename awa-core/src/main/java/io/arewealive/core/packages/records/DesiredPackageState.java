@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
  *
  * @param run whether the package should run
  * @param move the name of the node that an operator moved the package to, which is preferred to all others
- * @param ban the names of nodes that must not run the package, and until when
+ * @param ban the expiry time of each ban, by the name of the node that must not run the package
  * @param rest the maintenance window of the package
- * @param keepsRunning whether the package outlasts a restart of its server during that window
+ * @param keepsRunning true if the package keeps running while its server restarts during that window
  */
 public record DesiredPackageState(
         boolean run,
@@ -23,7 +23,7 @@ public record DesiredPackageState(
         Optional<ResourceMaintenance> rest,
         boolean keepsRunning) {
 
-    /** The package runs on any node that can run it. */
+    /** The default state, in which the package runs on any node that can run it. */
     public static final DesiredPackageState DEFAULT =
             new DesiredPackageState(true, Optional.empty(), Map.of(), Optional.empty(), false);
 
@@ -32,7 +32,7 @@ public record DesiredPackageState(
         ban = Map.copyOf(ban);
     }
 
-    /** Returns a copy that should run, or should not. */
+    /** Returns a copy with the given value of {@code run}. */
     public DesiredPackageState running(boolean now) {
         return new DesiredPackageState(now, move, ban, rest, keepsRunning);
     }
@@ -64,12 +64,12 @@ public record DesiredPackageState(
         return new DesiredPackageState(run, move, ban, now, false);
     }
 
-    /** Returns a copy with a maintenance window in which the package outlasts a restart of its server. */
+    /** Returns a copy with a maintenance window in which the package keeps running while its server restarts. */
     public DesiredPackageState keptRunning(ResourceMaintenance window) {
         return new DesiredPackageState(run, move, ban, Optional.of(window), true);
     }
 
-    /** Returns a copy with other names for the nodes that it lists. */
+    /** Returns a copy in which the function has been applied to all node names. */
     public DesiredPackageState renamed(UnaryOperator<String> names) {
         Map<String, Instant> all = new TreeMap<>();
         ban.forEach(

@@ -3,15 +3,16 @@ package io.arewealive.core.packages.records;
 import java.util.List;
 
 /**
- * What a node reports about its fitness for a package. No safety depends on it.
+ * The facts that a node reports about its ability to run a package. No safety guarantee depends on them.
  *
- * @param resources the agents in its file, in their order; empty if unknown. Parameters are omitted: they may be secret, or differ on purpose
+ * @param resources the agents in the node's package file, in order; empty if unknown. Parameters are omitted, because
+ *     they may be secret or may differ on purpose
  * @param link the state of the network interfaces for the addresses
- * @param canKeep whether its version knows {@link Presence.State#KEPT}
- * @param history what its current process has found out
+ * @param canKeep true if the node's version supports {@link Presence.State#KEPT}
+ * @param history the findings of the node's current process
  */
 public record HostFacts(String resources, Link link, boolean canKeep, History history) {
-    /** The facts of a node that has reported none, such as one of an earlier version. */
+    /** The facts of a node that has reported none, for example because it runs an earlier version. */
     public static final HostFacts UNKNOWN = new HostFacts("", Link.UNKNOWN, false);
 
     /** Whether clients can reach the addresses on a node. */
@@ -22,11 +23,12 @@ public record HostFacts(String resources, Link link, boolean canKeep, History hi
     }
 
     /**
-     * What follows from earlier calls on a node.
+     * The findings from earlier calls on a node.
      *
-     * @param hasFailedStart whether its last start has failed
-     * @param seesOtherRun whether its status command reports a run that may be that of another host
-     * @param pendingAddresses the addresses that were defined after its current run had begun
+     * @param hasFailedStart true if the last start on the node has failed
+     * @param seesOtherRun true if the node's status command reports a running package, but may be seeing the run on
+     *     another host
+     * @param pendingAddresses the addresses that were added to the definition after the current run started
      */
     public record History(boolean hasFailedStart, boolean seesOtherRun, List<String> pendingAddresses) {
         public static final History NONE = new History(false, false, List.of());

@@ -3,18 +3,22 @@ package io.arewealive.core.packages.records;
 import java.time.Duration;
 
 /**
- * What ends a run together with its host. It is stored with the run, so that it does not depend on the settings of the node that takes over.
+ * Describes how a run is terminated together with its host: by a fence agent, by a watchdog, or both. The guard is
+ * stored with the run, so that it does not depend on the settings of the node that takes over.
  *
- * @param byAgent whether a fence agent must switch the host off
- * @param resetTime how long after the end of the lease the watchdog has reset the host; zero without one
+ * @param byAgent true if a fence agent must power the host off
+ * @param resetTime how long after the lease expires the watchdog has certainly reset the host; zero without a watchdog
  */
 public record HostGuard(boolean byAgent, Duration resetTime) {
     static final HostGuard NONE = new HostGuard(false, Duration.ZERO);
 
-    /** A package that relies on the watchdog alone or has its own fence does not use the agents. */
+    /**
+     * Returns the guard for a package on this node. The fence agents are not used if the package relies on the watchdog
+     * alone, or has its own fence command.
+     */
     public static HostGuard of(PackageDefinition definition, boolean hasAgents, Duration resetTime) {
         if (definition.watchdog() && definition.agentsFirst() && hasAgents) {
-            // With an agent, the lease does not include the time for the stop.
+            // With a fence agent, the lease does not include the stop time, so add that time to the reset time.
             return new HostGuard(true, resetTime.plus(definition.stopAllowance()));
         }
         return definition.watchdog()
@@ -26,7 +30,10 @@ public record HostGuard(boolean byAgent, Duration resetTime) {
         return !resetTime.isZero();
     }
 
-    /** Returns by how much the lease outlasts its last renewal. Where only a fence or a report ends a run, waiting for the stop adds nothing. */
+    /**
+     * Returns the time that is added to the package's lease to allow for the stop. With a fence agent, only a minimal
+     * time is added: a takeover then requires fencing or a stop report, so waiting for the stop gains nothing.
+     */
     public Duration leaseExtension(PackageDefinition definition) {
         return byAgent ? PackageDefinition.ADDRESSES_REMOVED : definition.stopAllowance();
     }

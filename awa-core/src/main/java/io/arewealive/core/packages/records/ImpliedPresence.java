@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Derives the {@link Presence} of a node of an earlier version, which writes only its leadership and its reports.
+ * Derives the {@link Presence} of a node that runs an earlier version. Such a node writes only its leadership and its
+ * reports.
  *
  * @param leadership the leadership of the package
  * @param stored the presences that are stored
@@ -21,7 +22,7 @@ import java.util.UUID;
 record ImpliedPresence(
         PackageDefinition definition, LeadershipState leadership, Collection<Presence> stored, List<NodeStatus> nodes) {
 
-    /** Returns where the package may run although no stored presence says so. */
+    /** Returns a presence for the node on which the package may be running although no stored presence says so. */
     Optional<Presence> find(Optional<PackageReport> report) {
         return report.filter(last -> last.mayRun() && isUnrecorded(last.token()) && !wasReleased(last))
                 .map(this::of)
@@ -47,7 +48,10 @@ record ImpliedPresence(
         return leadership.held().filter(held -> held.lease() == report.token());
     }
 
-    /** A lease ends before its time only when the package is stopped. */
+    /**
+     * Returns true if the report's lease was released rather than expired. A lease is released early only when the
+     * package is stopped.
+     */
     private boolean wasReleased(PackageReport report) {
         return report.state() != PackageState.BLOCKED
                 && leaseOf(report).isEmpty()

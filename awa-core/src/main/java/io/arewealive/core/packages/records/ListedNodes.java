@@ -18,13 +18,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The ids of the nodes that the definition and the desired state of a package list by name. A name means the node with its id as long as that
- * exists, so the lists follow a rename. After a deletion it means whichever node has the name, so they also match a replacement.
+ * The ids of the nodes that a package's definition and desired state list by name.
  *
- * @param ids by the name in the lists
+ * <p>As long as the node with the stored id exists, a listed name refers to that node, so the lists follow a rename.
+ * After the node is deleted, the name refers to whichever node has that name, so the lists also match a replacement.
+ *
+ * @param ids the node ids, by listed name
  */
 public record ListedNodes(Map<String, NodeId> ids) {
-    /** The records, by the name of the package. */
+    /** The record type; the record name is the package name. */
     public static final RecordType<ListedNodes> RECORDS = RecordType.in(
                     PackageRecords.DIRECTORY,
                     (ListedNodes each, RecordBuilder fields) ->
@@ -47,7 +49,7 @@ public record ListedNodes(Map<String, NodeId> ids) {
         return records.find(RECORDS, packageName).orElse(NONE);
     }
 
-    /** Returns the function from a listed name to the current name of that node. */
+    /** Returns a function that maps a listed name to that node's current name. */
     public UnaryOperator<String> currentNames(ClusterStatus status) {
         return listed -> status.nodes().stream()
                 .filter(row -> row.id().equals(ids.get(listed)))
@@ -56,7 +58,10 @@ public record ListedNodes(Map<String, NodeId> ids) {
                 .orElse(listed);
     }
 
-    /** Returns the write that stores the current names in the lists, and their ids here; empty if nothing has changed. */
+    /**
+     * Returns the change that updates the lists to the current node names and stores the nodes' ids; empty if nothing
+     * has changed.
+     */
     public static Optional<Change> update(PackageView view) {
         String name = view.name();
         RecordSnapshot records = view.records();
@@ -79,7 +84,10 @@ public record ListedNodes(Map<String, NodeId> ids) {
                 RECORDS.writeAt(records.revision(RECORDS, name), name, next)));
     }
 
-    /** Each write of these records begins a round of probes. */
+    /**
+     * Writes a record if it has changed, and otherwise only requires its revision. This avoids needless probes, because
+     * every write of the definition or the desired state starts a new probe round.
+     */
     private static <T> KvWrite writeIfChanged(PackageView view, RecordType<T> type, T stored, T next) {
         long revision = view.records().revision(type, view.name());
         return next.equals(stored)

@@ -9,22 +9,22 @@ import java.util.function.UnaryOperator;
 /**
  * The definition of a package, which applies to all nodes.
  *
- * @param start the time limit for a start
- * @param stop the time limit for a stop, including the final status check. If it is unknown whether a node has ended, other nodes wait that
- *     much longer
- * @param status the time limit for a status check
+ * @param start the start timeout
+ * @param stop the stop timeout, including the final status check. If it is unknown whether a node has exited, other
+ *     nodes wait this much longer
+ * @param status the timeout for a status check
  * @param pace the interval between status checks
- * @param prefer the names of the preferred nodes, in descending order
- * @param failback whether the package returns to a preferred node when that is available again
+ * @param prefer the names of the preferred nodes, most preferred first
+ * @param failback whether the package returns to a preferred node when that node is available again
  * @param restarts how often a failed package is restarted on its node before another node takes over
- * @param addresses the addresses at which clients reach the package, whichever node runs it
+ * @param addresses the virtual IP addresses at which clients reach the package
  * @param scripted whether there is a control script; a package without one consists only of its addresses
- * @param nodes the names of the nodes that may run the package; empty for all that can
+ * @param nodes the names of the nodes that may run the package; empty to allow every node that can run it
  * @param constraints the relations to other packages
- * @param freezes whether the package continues without a quorum, in which case no other node takes over
+ * @param freezes whether the package keeps running without a quorum, in which case no other node takes over
  * @param fences whether the control script can ensure that another node does not run the package
  * @param watchdog whether a host resets itself if it does not stop the package in time
- * @param agentsFirst whether the watchdog is only the last resort after the fence agents
+ * @param agentsFirst whether the fence agents are tried first, with the watchdog as the fallback
  * @param ignoresLink whether the package stays on a node whose network interface for an address has no link
  * @param ping an address that a node must reach for its link to count as working
  */
@@ -69,7 +69,7 @@ public record PackageDefinition(
 
     private static final int PREFERRED = 1_000;
 
-    /** The shortest {@link #stopAllowance}. */
+    /** The time needed to remove a package's addresses, which is the shortest {@link #stopAllowance}. */
     static final Duration ADDRESSES_REMOVED = Duration.ofMillis(150);
 
     private static final Duration UNIT_STOP = Duration.ofSeconds(100);
@@ -85,7 +85,8 @@ public record PackageDefinition(
     /**
      * Returns the definition of a package that consists only of addresses.
      *
-     * @param nodes the names of the nodes that may run it, in order of preference; empty for all that can
+     * @param nodes the names of the nodes that may run the package, most preferred first; empty to allow every node
+     *     that can run it
      */
     public static PackageDefinition of(
             List<ServiceAddress> addresses,
@@ -114,14 +115,17 @@ public record PackageDefinition(
     }
 
     /**
-     * Returns how long other nodes wait for the stop after the leadership of the previous node has expired: the time limit of the stop, and
-     * the time to start its programs.
+     * Returns how long other nodes wait for the stop after the previous node's leadership has expired. This is the stop
+     * timeout plus the time to launch the stop programs.
      */
     public Duration stopAllowance() {
         return scripted ? stop.plus(SECOND) : ADDRESSES_REMOVED;
     }
 
-    /** Returns whether a stop may become a {@link SlowStop}. A limit below the default for a unit was chosen by an operator. */
+    /**
+     * Returns true if a stop may become a {@link SlowStop}. A stop timeout below the default for a systemd unit rules
+     * that out, because an operator must have chosen it.
+     */
     public boolean mayStopSlowly() {
         return scripted && stop.compareTo(UNIT_STOP) >= 0;
     }
@@ -131,7 +135,7 @@ public record PackageDefinition(
         return stopAllowance().plus(start);
     }
 
-    /** Returns a copy with other names for the nodes that it lists. */
+    /** Returns a copy in which the function has been applied to all node names. */
     public PackageDefinition renamed(UnaryOperator<String> names) {
         return new PackageDefinition(
                 start,
@@ -159,7 +163,7 @@ public record PackageDefinition(
         return place < 0 ? 0 : PREFERRED - place;
     }
 
-    /** Says what it means that a node reports its link as down. */
+    /** Returns the message for a node that reports its link as down. */
     public String describeLinkLoss() {
         return ping.map(each -> each.ip() + " does not answer, or ").orElse("")
                 + "the network interface for its address has no link";

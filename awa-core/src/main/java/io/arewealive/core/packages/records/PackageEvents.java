@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The record and the events that result from a report of a package. Each change causes one event. After an alert that no node runs the
- * package, repeated failures cause no further events.
+ * The record and the events that result from a package report. Each state change causes one event. After an alert that
+ * no node runs the package, repeated failures cause no further events.
  *
  * @param report the report to store
  * @param notices the events to publish
@@ -25,7 +25,7 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
     }
 
     /**
-     * Compares a report with the stored one.
+     * Compares a new report with the stored report, and returns the record and events to write.
      *
      * @param previous the stored report
      * @param runs whether operators want the package to run
@@ -40,7 +40,7 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
                 isResolved(said.state()) ? Optional.empty() : before,
                 wasMissed && !isResolved(said.state()) && said.state() != PackageState.DEGRADED);
         Optional<PackageReport> sameState = sameRun.filter(each -> each.state() == said.state());
-        if (said.state() == PackageState.BLOCKED && sameState.isPresent()) { // the stop is repeated regularly
+        if (said.state() == PackageState.BLOCKED && sameState.isPresent()) { // no event for each stop retry
             PackageReport still = kept.since(sameState.get().since());
             return still.equals(sameState.get()) ? Optional.empty() : Optional.of(new PackageEvents(still, List.of()));
         }
@@ -49,7 +49,7 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
                 kept.isMissed() && !alerts(said.state()) ? List.of() : List.of(notice(name, said, before, runs))));
     }
 
-    /** Returns the alert that no node runs the package although it should run. */
+    /** Returns the report and the event for the alert that no node runs the package although it should run. */
     public static PackageEvents missed(String name, PackageReport last) {
         String message = "no node runs " + name
                 + last.problem().map(problem -> "; last problem: " + problem).orElse("");
@@ -102,7 +102,10 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
         };
     }
 
-    /** Returns critical for states that only an operator can resolve, and a warning for problems that another node takes over. */
+    /**
+     * Returns the event severity: critical for states that only an operator can resolve, and warning for failures that
+     * a takeover can resolve.
+     */
     private static Severity severity(PackageState state) {
         return switch (state) {
             case WAITING, BLOCKED -> Severity.CRITICAL;

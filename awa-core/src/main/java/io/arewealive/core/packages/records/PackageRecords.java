@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The records of packages, by the name of the package. */
+/** The record types of packages. The record name is the package name. */
 public final class PackageRecords {
 
     static final String DIRECTORY = "package/";
@@ -53,7 +53,7 @@ public final class PackageRecords {
                     PackageRecords::definition)
             .named("plan");
 
-    /** What operators want of each package. */
+    /** The desired states, which operators write. */
     public static final RecordType<DesiredPackageState> DESIRED_STATES = RecordType.in(
                     DIRECTORY,
                     (DesiredPackageState desired, RecordBuilder fields) -> fields.put("run", desired.run())
@@ -130,8 +130,8 @@ public final class PackageRecords {
     }
 
     /**
-     * Returns the sorted names of all defined packages. Keys that any client may have written below the prefix are ignored if they contain
-     * no valid name.
+     * Returns the sorted names of all defined packages. Keys without a valid package name are ignored, because any
+     * client may write below the prefix.
      */
     public static List<String> names(RecordSnapshot records) {
         return records.all(DEFINITIONS).keySet().stream()

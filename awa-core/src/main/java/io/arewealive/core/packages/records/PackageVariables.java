@@ -21,22 +21,22 @@ import java.util.function.Function;
  */
 public final class PackageVariables {
 
-    /** The variable that asks for the watchdog. */
+    /** The variable that enables the watchdog. */
     public static final String WATCHDOG = "watchdog";
 
     /** The value of {@link #WATCHDOG} with which the fence agents are tried first. */
     public static final String FALLBACK = "fallback";
 
-    /** The variable that declares a fence. */
+    /** The variable that declares that the package has a fence command. */
     public static final String FENCE = "fence";
 
-    /** The variable that switches the monitoring of links off. */
+    /** The variable that disables link monitoring. */
     public static final String IGNORE_LINK = "ignore_link";
 
-    /** The variable with an address that must answer, such as the gateway. */
+    /** The variable that names an address that must respond to pings, such as the gateway. */
     public static final String PING = "ping_address";
 
-    /** The highest time limit. */
+    /** The maximum value of a time variable, in seconds. */
     public static final int MAX_SECONDS = 3_600;
 
     private static final int MAX_ADDRESSES = 64;
@@ -47,7 +47,11 @@ public final class PackageVariables {
     private final Set<String> names = new TreeSet<>();
     private final Map<String, String> values = new TreeMap<>();
 
-    /** @param source returns the value of a variable, if it is defined */
+    /**
+     * Creates a converter.
+     *
+     * @param source returns the value of a variable, if it is defined
+     */
     public PackageVariables(Function<String, Optional<String>> source) {
         this.source = source;
     }
@@ -114,14 +118,14 @@ public final class PackageVariables {
     private boolean ignoresLink() {
         boolean ignores = flag(IGNORE_LINK, false);
         if (!ignores) {
-            values.remove(IGNORE_LINK); // earlier servers do not know it
+            values.remove(IGNORE_LINK); // servers of earlier versions reject this variable
         }
         return ignores;
     }
 
     private boolean watchdog(boolean isFallback) {
         if (!isFallback && !flag(WATCHDOG, false)) {
-            values.remove(WATCHDOG); // earlier servers do not know it
+            values.remove(WATCHDOG); // servers of earlier versions reject this variable
             return false;
         }
         if (freezesOnQuorumLoss()) {

@@ -22,12 +22,18 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Where one package runs or may run, according to the records and the nodes at one moment. Nodes are compared by id. Immutable. */
+/**
+ * A view of where one package runs or may be running, based on the records and the node states at one moment. Nodes are
+ * compared by id. Immutable.
+ */
 public final class PackageView {
-    /** The round while no probe counts. */
+    /** The value of {@link #round} while there is no probe round, so that no probe result counts. */
     public static final long NO_ROUND = 0;
 
-    /** A node that has just started knows nothing about the others yet. */
+    /**
+     * How long a node's state may be unknown before the node counts as lost. A node that has just started knows nothing
+     * about the other nodes yet.
+     */
     private static final Duration FIRST_CONTACT = Duration.ofSeconds(10);
 
     private final String name;
@@ -105,8 +111,11 @@ public final class PackageView {
     }
 
     /**
-     * Returns the number of the current round of probes. Each change by an operator begins a new one. There is none while the package is
-     * stopped or in maintenance, because an operator may then start it by hand, except for a {@link Resumption}.
+     * Returns the number of the current probe round. Each change by an operator starts a new round, in which all nodes
+     * must probe the package again.
+     *
+     * <p>Returns {@link #NO_ROUND} while the package is meant to be stopped or is in maintenance, because an operator
+     * may then start it manually at any time. The exception is a due {@link Resumption}, which has its own round.
      */
     public long round() {
         if (resumption().filter(Resumption::isDue).isPresent()) {
@@ -119,7 +128,7 @@ public final class PackageView {
                         records.revision(PackageRecords.DESIRED_STATES, name));
     }
 
-    /** Returns whether a node may be fenced, or presumed to have stopped the package. */
+    /** Returns true if a node may be fenced, or may be presumed to have stopped the package. */
     public boolean allowsTakeover() {
         return isDefined() && desired().run() && !isInMaintenance();
     }
@@ -132,12 +141,12 @@ public final class PackageView {
                         && each.desiredRevision() == records.revision(PackageRecords.DESIRED_STATES, name));
     }
 
-    /** Returns whether a server that closes now should leave the package running. */
+    /** Returns true if a server that shuts down now should leave the package running. */
     public boolean keepsRunning() {
         return isInMaintenance() && desired().run() && desired().keepsRunning();
     }
 
-    /** Returns where a server has left the package running. */
+    /** Returns the presence on the node whose server has left the package running, if any. */
     public Optional<Presence> kept() {
         return presences().filter(each -> each.state() == State.KEPT).findFirst();
     }
@@ -150,7 +159,10 @@ public final class PackageView {
                 .findFirst();
     }
 
-    /** Says which addresses the running package does not have yet; empty if it has all. */
+    /**
+     * Returns a message that lists the addresses that the running package does not have yet; empty if it has all of
+     * them.
+     */
     public Optional<String> describePendingAddresses() {
         return presences()
                 .filter(each -> each.mayRun() && hasLease(each))
@@ -160,7 +172,7 @@ public final class PackageView {
                 .map(addresses -> "it gets " + String.join(", ", addresses) + " only at its next start");
     }
 
-    /** Returns whether no node is known to have an earlier version of the protocol. */
+    /** Returns true if no node is known to have a protocol version below the given one. */
     public boolean allNodesSupport(int protocol) {
         return Protocols.allSupport(status, protocol);
     }
@@ -203,7 +215,7 @@ public final class PackageView {
         return own().filter(Presence::mayRun).isPresent();
     }
 
-    /** Returns the presence that is not stored; see {@link ImpliedPresence}. */
+    /** Returns the presence that is derived rather than stored, if any; see {@link ImpliedPresence}. */
     public Optional<Presence> implied() {
         return implied;
     }
@@ -212,7 +224,7 @@ public final class PackageView {
         return records.revision(PresenceRecords.PRESENCES, PresenceRecords.nameOf(name, node));
     }
 
-    /** Returns the presence of the holder, if that has started the package and is not the given node. */
+    /** Returns the holder's presence, if the holder has started the package and is not the given node. */
     public Optional<Presence> startedBeside(NodeId node) {
         return presences()
                 .filter(each -> each.state() == State.STARTED
@@ -225,12 +237,15 @@ public final class PackageView {
         return status.nodes().stream().filter(each -> each.id().equals(node)).findFirst();
     }
 
-    /** Returns the current name of the node, or its last one if it was deleted. */
+    /** Returns the node's current name, or its last name if the node was deleted. */
     public String nameOf(Presence presence) {
         return row(presence.node()).map(NodeStatus::name).orElse(presence.host().name());
     }
 
-    /** Returns another node with the name that the fence command would receive. */
+    /**
+     * Returns a different node that now has the name of this presence's node. A fence command receives only the name,
+     * so it would hit that node.
+     */
     public Optional<NodeStatus> namesake(Presence presence) {
         String node = nameOf(presence);
         return status.nodes().stream()
@@ -238,7 +253,10 @@ public final class PackageView {
                 .findFirst();
     }
 
-    /** Names the node for operators, who must not take it for its replacement. */
+    /**
+     * Returns the node's name for messages. A deleted node is called "the former ...", so that operators do not mistake
+     * it for its replacement.
+     */
     public String describe(Presence presence) {
         String address = presence.host().address();
         return row(presence.node()).isPresent()
@@ -246,7 +264,7 @@ public final class PackageView {
                 : "the former " + nameOf(presence) + (address.isEmpty() ? "" : " at " + address);
     }
 
-    /** Returns whether no report can be expected from a node. That includes one that is not in the node table. */
+    /** Returns true if no report can be expected from a node, which includes a node that is not in the node table. */
     public boolean isLost(NodeId node) {
         return row(node)
                 .map(each -> switch (each.state()) {
@@ -257,7 +275,10 @@ public final class PackageView {
                 .orElse(true);
     }
 
-    /** Returns whether only the server of a lost node is known to be gone, so that its stop supervisor may be at work. */
+    /**
+     * Returns true if a lost node has left or its server process has exited. The host is then probably still up, and
+     * its stop supervisor may be stopping the packages.
+     */
     public boolean hasServerEnded(NodeId node) {
         return row(node)
                 .filter(each -> each.state() == NodeState.LEFT
@@ -265,7 +286,7 @@ public final class PackageView {
                 .isPresent();
     }
 
-    /** Returns whether the other voters that are online are a majority. */
+    /** Returns true if the online voters would still be a majority without the given nodes. */
     public boolean hasMajorityWithout(Set<NodeId> nodes) {
         long remaining = status.nodes().stream()
                 .filter(each -> !nodes.contains(each.id())
@@ -275,7 +296,10 @@ public final class PackageView {
         return 2 * remaining > status.voters().size();
     }
 
-    /** Returns the presences that may run, except on lost nodes where the end of the lease is all that can be known. */
+    /**
+     * Returns the presences in which the package may be running. A presence on a lost node is left out if its lease has
+     * expired and no better evidence of the stop, such as fencing, can be expected.
+     */
     public Stream<Presence> unconfirmed() {
         return presences()
                 .filter(Presence::mayRun)
@@ -288,7 +312,10 @@ public final class PackageView {
                                         || each.problem().isPresent())));
     }
 
-    /** Returns the first presence that keeps the package from starting or halting, and is not expected to clear by itself. */
+    /**
+     * Returns a presence that prevents the package from starting or halting, and that is not expected to clear by
+     * itself. The holder's presence is preferred.
+     */
     public Optional<Presence> obstacle() {
         return unconfirmed()
                 .filter(each -> each.problem().isPresent()

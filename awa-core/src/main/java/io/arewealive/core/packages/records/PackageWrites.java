@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the writes of one package with their events. Each applies only to the records from which it was built, so one that arrives late
- * has no effect.
+ * Builds the writes for one package, together with their events. Each write is conditional on the records from which it
+ * was built, so a write that arrives late has no effect.
  */
 public record PackageWrites(PackageView view) {
 
-    /** Stores a presence. A problem that appears or ends is an event of the same write, so that no alert is lost. */
+    /**
+     * Returns the change that stores a presence. If a problem appears or is resolved, the same change publishes the
+     * event, so that no alert is lost.
+     */
     public Change presence(Presence next) {
         Optional<Presence> previous = view.presence(next.node());
         List<KvWrite> writes = new ArrayList<>(List.of(requireDefinition(), put(next)));
-        if (!next.mayRun()) { // otherwise the report would imply the presence again
+        if (!next.mayRun()) { // also halt the report, which would otherwise imply the presence again
             previous.flatMap(this::reportOf)
                     .filter(PackageReport::mayRun)
                     .ifPresent(report -> writes.add(put(report.over(view.now()))));
@@ -51,7 +54,10 @@ public record PackageWrites(PackageView view) {
         return view.report().filter(report -> report.token() == presence.run().token());
     }
 
-    /** Stores a report of the holder; empty if it changes nothing. A deleted package has events, but leaves no record behind. */
+    /**
+     * Returns the change that stores a report of the holder; empty if the report changes nothing. For a deleted
+     * package, the change publishes the events but stores no record.
+     */
     public Optional<Change> report(PackageReport report) {
         return PackageEvents.of(
                         view.name(), report, view.report(), view.desired().run())
@@ -63,7 +69,10 @@ public record PackageWrites(PackageView view) {
                 });
     }
 
-    /** Marks the report of a node of an earlier version as blocked. That node can end this state itself, but not a stored presence. */
+    /**
+     * Returns the change that marks a report as blocked, for a node that runs an earlier version. Such a node can clear
+     * a blocked report itself, but cannot clear a stored presence.
+     */
     public Optional<Change> blockedReport(String why) {
         return view.report()
                 .flatMap(last -> PackageEvents.of(

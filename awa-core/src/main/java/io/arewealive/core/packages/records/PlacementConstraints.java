@@ -3,7 +3,7 @@ package io.arewealive.core.packages.records;
 import java.util.List;
 
 /**
- * The relations of a package to others, by their names.
+ * The relations of a package to other packages, which are listed by name.
  *
  * @param before the packages that start after this one, and stop before it
  * @param together the packages that must run on the same node

@@ -7,16 +7,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The replicated fact of whether a package may run on one node. The node writes it before each start, and it is not bound to a lease: it
- * outlasts the node, its row in the node table, and a restore.
+ * The replicated record that says whether a package may be running on one node. The node writes the record before each
+ * start. The record is not bound to a lease, so it survives the loss of the node, the node's deletion from the node
+ * table, and a restore.
  *
  * @param host the node
- * @param state what is known
- * @param round the {@linkplain PackageView#round round of probes} to which the state belongs
+ * @param state what is known about the package on the node
+ * @param round the {@linkplain PackageView#round probe round} to which the state belongs
  * @param run the last run on the node
  * @param failedFences how often fencing the node has failed
- * @param problem why an operator is needed; an alert has reported it
- * @param defect why the node cannot run the package; for the status only
+ * @param problem why an operator must intervene; an alert has reported this problem
+ * @param defect why the node cannot run the package
  */
 public record Presence(
         Host host,
@@ -27,25 +28,36 @@ public record Presence(
         Optional<String> problem,
         Optional<String> defect) {
 
-    /** What is known about a package on a node. The names are stored. */
+    /** What is known about a package on a node. The constant names are persisted; do not rename them. */
     public enum State {
         /** The node or its stop supervisor has verified that the package is stopped. */
         STOPPED(false),
-        /** The node has not reported the stop. It was fenced, its time is over and there is no fence, or an operator has decided. */
+        /**
+         * The package is presumed to be stopped, although the node has not reported that. The node was fenced, or the
+         * wait for its stop is over and there is no fence, or an operator has declared the package stopped.
+         */
         PRESUMED(false),
-        /** An operator has overruled a node that is online. No start waits for that node. */
+        /** An operator has declared the package stopped on a node that is online. No start waits for that node. */
         OVERRULED(false),
-        /** The node was about to start the package, under a lease and a stop supervisor. */
+        /**
+         * The node has announced a start, under a lease and a stop supervisor. The package may have been running since.
+         */
         STARTED(true),
-        /** The node knows that its lease or its former process has ended, and will report whether the package is stopped. */
+        /**
+         * The node knows that its lease has ended or its previous process has exited, and will report whether the
+         * package is stopped.
+         */
         CHECKING(true),
-        /** The package was not stopped on the node, although other nodes were free to start it. */
+        /** The node has found that the package is not stopped, although other nodes were free to start it. */
         FOUND(true),
         /** A stop has failed. */
         STOP_FAILED(true),
         /** The node is online, and has not reported a probe in time. */
         UNANSWERED(true),
-        /** The package may run without a lease and a stop supervisor, because it outlasts a restart of its server. */
+        /**
+         * The package may be running without a lease or a stop supervisor, because it was left running while its server
+         * restarts.
+         */
         KEPT(true);
 
         private final boolean mayRun;
@@ -56,12 +68,13 @@ public record Presence(
     }
 
     /**
-     * One start of a node.
+     * One incarnation of a node.
      *
-     * @param name its name at that time
-     * @param address the host name or address of its machine
-     * @param incarnation 0 if the node has not written the record itself
-     * @param facts only while the package is started or stopped. In other states each change of the record would delay a fence
+     * @param name the node's name at that time
+     * @param address the host name or address of the node's machine
+     * @param incarnation the node's incarnation; 0 if the node has not written the record itself
+     * @param facts the reported facts, which are updated only while the package is started or stopped. In other states,
+     *     each change of the record would delay fencing
      */
     public record Host(NodeId id, String name, String address, long incarnation, HostFacts facts) {
         public Host(NodeId id, String name, String address, long incarnation) {
@@ -77,11 +90,11 @@ public record Presence(
      * One start of a package.
      *
      * @param token the fencing token
-     * @param isFrozen whether it continues without a quorum
-     * @param hasFence whether its control has a fence command, or its node a fence agent
+     * @param isFrozen true if the run continues without a quorum
+     * @param hasFence true if the package's control has a fence command, or the node has a fence agent
      * @param stoppedDigest the digest of the secret by which the stop supervisor proves the stop; may be empty
      * @param failureDigest the digest of the secret by which the stop supervisor reports a failed stop; may be empty
-     * @param slowStop present once its stop may outlast its time limit
+     * @param slowStop present once the stop may take longer than its timeout
      */
     public record Run(
             long token,
@@ -107,7 +120,10 @@ public record Presence(
             return new Run(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, Optional.of(stop));
         }
 
-        /** Returns whether nothing on its host ends the run in a known time. A watchdog ends even a slow stop. */
+        /**
+         * Returns true if nothing on the host terminates the run within a known time. A watchdog bounds even a slow
+         * stop.
+         */
         boolean isUnbounded() {
             return isFrozen || (slowStop.isPresent() && !guard.byWatchdog());
         }
@@ -117,7 +133,7 @@ public record Presence(
             return !isFrozen && !hasFence && !guard.byWatchdog();
         }
 
-        /** Returns a copy to which no report of a stop supervisor applies. */
+        /** Returns a copy without the digests, so that no report of a stop supervisor applies to it. */
         public Run unsupervised() {
             return new Run(token, isFrozen, hasFence, guard, "", "");
         }
@@ -127,7 +143,10 @@ public record Presence(
             return new Run(token, true, hasFence, guard, "", "", slowStop);
         }
 
-        /** Returns a copy for a run that is over. Its guard does not cover what is found on the node later. */
+        /**
+         * Returns a copy for a run that is over. The copy has no guard, because the guard does not cover anything that
+         * is found on the node later.
+         */
         public Run over() {
             return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "");
         }
@@ -153,19 +172,25 @@ public record Presence(
         return state.mayRun;
     }
 
-    /** Returns whether the package is known to run where it should not. */
+    /** Returns true if the package is known not to be stopped on a node where it should be. */
     public boolean isStray() {
         return state == State.FOUND || state == State.STOP_FAILED;
     }
 
-    /** Returns whether the package is expected to continue if its node is lost, so that elapsed time means nothing. */
+    /**
+     * Returns true if the package is expected to keep running when its node is lost, so that a timeout does not prove a
+     * stop.
+     */
     public boolean outlastsNode() {
         return isStray()
                 || state == State.KEPT
                 || (run.isUnbounded() && (state == State.STARTED || state == State.CHECKING));
     }
 
-    /** Returns whether a fence agent has switched the host off, and the node has not reported since. Nothing else gives this state a defect. */
+    /**
+     * Returns true if a fence agent has powered the host off, and the node has not reported since. Only fencing sets a
+     * defect in the state {@code PRESUMED}.
+     */
     public boolean isFenced() {
         return state == State.PRESUMED && defect.isPresent();
     }
@@ -187,7 +212,10 @@ public record Presence(
         return new Presence(host, state, round, run, failedFences + 1, Optional.of(why));
     }
 
-    /** Returns a copy that an operator has declared stopped. That overrules what the node has found so far, but not a later finding. */
+    /**
+     * Returns a copy that an operator has declared stopped. The declaration overrules the node's findings so far, but
+     * not a later finding.
+     */
     public Presence declaredStopped(boolean isOnline) {
         var overruled = new Host(host.id(), host.name(), host.address(), isStray() ? host.incarnation() : 0);
         return isOnline
@@ -195,7 +223,10 @@ public record Presence(
                 : new Presence(host, State.PRESUMED, round, run.unsupervised());
     }
 
-    /** Returns a copy under an id that no node has, for a node that is known by name only or whose id another one has taken over. */
+    /**
+     * Returns a copy with a synthetic id that belongs to no node. Used for a node that is known only by name, or whose
+     * id another node has taken over.
+     */
     public Presence detached() {
         var id = new NodeId(UUID.nameUUIDFromBytes((host.name() + " " + run.token()).getBytes(UTF_8)));
         return new Presence(new Host(id, host.name(), host.address(), 0), state, round, run, failedFences, problem);

@@ -8,10 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The events for changes of a {@link Presence}. Their details give the state of the whole package, from which its history is derived. */
+/**
+ * Creates the events for changes of a {@link Presence}. The event details contain the state of the whole package,
+ * because the package's history is derived from them.
+ */
 public record PresenceEvents(PackageView view, Presence presence) {
 
-    /** The detail that names a node on which the package may have run beside another one. */
+    /** The event detail that names a node on which the package may have run at the same time as on another node. */
     public static final String SECOND_RUN = "secondRun";
 
     ClusterEventDraft problem() {
@@ -44,9 +47,9 @@ public record PresenceEvents(PackageView view, Presence presence) {
     }
 
     /**
-     * Returns the event for a fence.
+     * Returns the event that reports the fencing of the node.
      *
-     * @param isCertain false if the fence was ended before it had a result
+     * @param isCertain false if fencing was canceled before it had a result
      */
     public ClusterEventDraft fenced(boolean isCertain) {
         Map<String, String> details = details(state());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Stores and reads the {@link Presence} of packages. */
 public final class PresenceRecords {
-    /** The records, by {@link #nameOf}. */
+    /** The record type; {@link #nameOf} returns the record name. */
     public static final RecordType<Presence> PRESENCES = RecordType.in(
             ReservedKeys.PACKAGE_PRESENCES,
             (presence, fields) -> fields.put("node", presence.node())
@@ -33,7 +33,7 @@ public final class PresenceRecords {
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
-                    // An earlier version does not presume the stop of a frozen run either.
+                    // Also set for a slow stop, because earlier versions never presume that a frozen run has stopped.
                     .putIfSet("frozen", presence.run().isUnbounded())
                     .putIfSet(
                             "onlySlow",
@@ -96,7 +96,10 @@ public final class PresenceRecords {
         return packageName + "/" + node;
     }
 
-    /** Returns the stored presences of a package, in a new map. The package may run on a node whose record cannot be read. */
+    /**
+     * Returns the stored presences of a package in a new map. An unreadable record becomes a presence in which the
+     * package may be running.
+     */
     public static SortedMap<NodeId, Presence> read(String packageName, RecordSnapshot records) {
         SortedMap<NodeId, Presence> all = new TreeMap<>();
         String prefix = packageName + "/";

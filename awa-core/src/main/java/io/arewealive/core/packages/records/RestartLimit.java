@@ -5,12 +5,12 @@ import java.time.Duration;
 /**
  * Limits how often a failed package is restarted on its node before another node takes over.
  *
- * @param most the number of restarts
- * @param expiry the counter is reset after this time without a failure
+ * @param most the maximum number of restarts
+ * @param expiry the time without a failure after which the counter is reset
  */
 public record RestartLimit(int most, Duration expiry) {
 
-    /** Another node takes over at the first failure. */
+    /** Allows no restarts, so another node takes over at the first failure. */
     public static final RestartLimit NONE = new RestartLimit(0, Duration.ofHours(1));
 
     /** Counts restarts. Not thread-safe. */
@@ -21,7 +21,7 @@ public record RestartLimit(int most, Duration expiry) {
          * Counts a failure.
          *
          * @param ran the time since the last start
-         * @return whether the package is restarted on this node
+         * @return true if the package may be restarted on this node
          */
         public boolean isLeft(Duration ran) {
             if (ran.compareTo(expiry) >= 0) {

@@ -5,14 +5,17 @@ import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
 
 /**
- * Records that a server has stopped a package in maintenance only because it was closing, so that it starts it again.
+ * Records that a server stopped a package in maintenance only because the server was shutting down, so that the server
+ * restarts the package when it returns.
  *
- * @param incarnation the start of the node that wrote this record
- * @param desiredRevision the revision of the desired state at the stop; any later command of an operator cancels the resumption
- * @param isDue whether the server is back. That begins a round of probes, because an operator may have started the package elsewhere
+ * @param incarnation the incarnation of the node that wrote this record
+ * @param desiredRevision the revision of the desired state at the stop; any later operator command cancels the
+ *     resumption
+ * @param isDue true if the server is back. This starts a probe round, because an operator may have started the package
+ *     elsewhere
  */
 public record Resumption(NodeId node, long incarnation, long desiredRevision, boolean isDue) {
-    /** The records, by the name of the package. */
+    /** The record type; the record name is the package name. */
     public static final RecordType<Resumption> RECORDS = RecordType.in(
                     PackageRecords.DIRECTORY,
                     (Resumption each, RecordBuilder fields) -> fields.put("node", each.node())

@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An IP address at which clients reach a package, whichever node runs it.
+ * A virtual IP address, at which clients reach a package on whichever node runs it.
  *
  * @param prefix the address and its prefix length
- * @param device the network interface to which it is assigned; empty for the one that has an address in the same network
+ * @param device the network interface to which the address is assigned; empty to use the interface that has an address
+ *     in the same network
  */
 public record ServiceAddress(IpPrefix prefix, Optional<String> device) {
 

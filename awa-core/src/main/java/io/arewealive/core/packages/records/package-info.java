@@ -1,4 +1,7 @@
-/** What the cluster stores about packages: definitions, desired states, reports and presences. No I/O, thread or clock. */
+/**
+ * The records that the cluster stores about packages: definitions, desired states, reports and presences. Uses no I/O,
+ * thread or clock.
+ */
 @NullMarked
 package io.arewealive.core.packages.records;
 

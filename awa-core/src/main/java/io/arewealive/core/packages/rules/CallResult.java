@@ -10,19 +10,25 @@ import java.util.Optional;
 public record CallResult(Kind kind, String message) {
     public static final CallResult OK = new CallResult(Kind.OK, "");
 
-    /** The message is stored, and ends with the output of a script. */
+    /** Limits the message length, because the message is stored and ends with the output of a script. */
     private static final int MAX_MESSAGE = 1_000;
 
     public enum Kind {
         OK,
-        /** A check has found a fault for which the package is not stopped, or the status command of a probe cannot be run. */
+        /**
+         * A check has found a fault that does not warrant a stop, the status command of a probe cannot be run, or a
+         * search has found the package running.
+         */
         IMPAIRED,
         /** The status command of a probe has said neither that the package runs nor that it is stopped. */
         INCONCLUSIVE,
         FAILED,
-        /** This host cannot run the package. If a probe says so, it has also found the package stopped. */
+        /** This host cannot run the package. As the result of a probe, this also means that the package is stopped. */
         UNFIT,
-        /** The stop supervisor has ended the run, because its permission came too late. That is no failure of the package. */
+        /**
+         * The run ended without a failure of the package: the stop supervisor stopped it because its permission was
+         * extended too late, or an adoption found the package stopped.
+         */
         SUPERSEDED
     }
 

@@ -16,15 +16,21 @@ public final class CandidacyRules {
 
     private static final Duration PREFERRED_NODE_DELAY = Duration.ofSeconds(5);
 
-    /** When this node first saw a reason to move, and whether it has acted on it. */
+    /** A reason to move the package, when this node first saw that reason, and whether this node has acted on it. */
     private record PendingMove(String reason, long sinceNanos, boolean done) {}
 
-    /** When the pause after a failure on this node began, and the revision of the desired state then. */
+    /**
+     * The time at which the pause after a failure on this node began, and the revision of the desired state at that
+     * time.
+     */
     private record Failure(long nanos, long desiredRevision) {}
 
     private final MaintenanceMove maintenanceMove = new MaintenanceMove();
 
-    /** The packages before this one that its current run depends on. One that is defined later counts from its own start. */
+    /**
+     * The predecessors on which the current run depends. A predecessor that is defined during the run counts only once
+     * it has started.
+     */
     private final Set<String> obeyedPredecessors = new HashSet<>();
 
     private Optional<Failure> failure = Optional.empty();
@@ -37,8 +43,8 @@ public final class CandidacyRules {
     /**
      * Evaluates the candidacy.
      *
-     * @param hasRun whether this node has begun a run, and has not ended it
-     * @param isFit whether nothing on this node itself speaks against running the package
+     * @param hasRun true if this node has begun a run that has not ended
+     * @param isFit true if no local condition prevents this node from running the package
      */
     void decide(PackageStep step, boolean hasRun, boolean isFit) {
         PackageView view = step.view();
@@ -62,7 +68,7 @@ public final class CandidacyRules {
             options.filter(any -> !hasRun && mayEnter(step))
                     .ifPresent(each -> step.decide(new PackageDecision.Enter(view.definition(), each)));
         } else if (options.isEmpty() || (!hasRun && !entered.get().definition().equals(view.definition()))) {
-            // A running package is stopped as it was started. A new definition applies from the next start.
+            // A run keeps the definition with which it was started. A new definition applies from the next start.
             if (haveFollowersStopped(step, hasRun)) {
                 giveUp(step, new PackageDecision.Leave());
             }
@@ -82,7 +88,11 @@ public final class CandidacyRules {
                 .forEach(obeyedPredecessors::add);
     }
 
-    /** The holder would stop the package for a candidate that does not claim it yet, and would not repeat the move. */
+    /**
+     * Returns true if an operator has moved the package to this node during the pause after a failure here. This node
+     * must not be a candidate yet: the holder would stop the package although this node cannot claim it, and would not
+     * repeat the move.
+     */
     private boolean isMovedHereTooSoon(PackageStep step) {
         return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
                                 && last.desiredRevision() != step.desiredRevision())
@@ -90,12 +100,19 @@ public final class CandidacyRules {
                 && step.view().desired().move().equals(Optional.of(step.self().name()));
     }
 
-    /** Such a node ends the blocked state only while the package has no holder. */
+    /**
+     * Returns true if the package is blocked on a node that runs an earlier version. Such a node clears the blocked
+     * state only while the package has no holder, so this node must not be a candidate.
+     */
     private static boolean isBlockedOnEarlierVersion(PackageStep step) {
         return step.view().implied().filter(Presence::isStray).isPresent();
     }
 
-    /** A candidate releases the lease of its former process, so the package must be recorded as stopped or kept before. */
+    /**
+     * Returns true if this node may join the election now. A new candidate releases the lease of its previous process,
+     * so the package must first be recorded as stopped or kept on this node. The node also gives a preferred node a
+     * short time to join first.
+     */
     private boolean mayEnter(PackageStep step) {
         if (step.isKeptHere()) {
             return !step.local().hasPreviousSupervisor();
@@ -124,7 +141,10 @@ public final class CandidacyRules {
         return !isEnding;
     }
 
-    /** Hands the package over once for each reason, but not while it could not start on the other node. */
+    /**
+     * Hands the package over at most once for each reason. The handover is delayed while the package could not start on
+     * the other node.
+     */
     private void moveIfNeeded(PackageStep step, boolean hasRun) {
         Optional<PackageRules.Move> wanted =
                 step.placement().findMove(step.view().name());
@@ -146,7 +166,10 @@ public final class CandidacyRules {
         }
     }
 
-    /** A package that has failed here is not moving away for the maintenance, and does not return. */
+    /**
+     * Records that the run has failed on this node. The package is then not leaving because of the node's maintenance,
+     * so it must not return.
+     */
     void runFailed() {
         maintenanceMove.end();
     }
@@ -163,7 +186,7 @@ public final class CandidacyRules {
         step.decide(how);
     }
 
-    /** Returns the leadership of this node, unless it is giving it up. */
+    /** Returns this node's lease, unless this node is giving it up. */
     Optional<LocalNode.Lease> lease(PackageStep step) {
         return step.local()
                 .lease()
@@ -171,7 +194,10 @@ public final class CandidacyRules {
                         && step.local().candidacy().isPresent());
     }
 
-    /** Returns whether the package waits with its stop for the packages that depend on it. They learn that from its report. */
+    /**
+     * Returns true if the stop is waiting for the dependent packages to stop first. These packages learn from this
+     * package's report that they must stop.
+     */
     boolean isEnding() {
         return isEnding;
     }

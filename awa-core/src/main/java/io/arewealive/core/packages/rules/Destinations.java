@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The nodes to which a healthy package can move together with its group. All nodes get the same answers.
+ * The nodes to which a healthy package can move together with its group. All nodes compute the same result.
  *
- * @param group the packages that run together; the first chooses the node
+ * @param group the packages that run together; the first package determines the node
  */
 public record Destinations(PackagesSnapshot packages, List<String> group) {
 
-    /** Returns whether a planned move is expected to succeed. */
+    /** Returns true if there is a node to which a planned move is expected to succeed. */
     public boolean exist() {
         return candidates()
                 .anyMatch(node ->

@@ -4,17 +4,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * When one node tests the fence devices of another, and which failure it reports.
+ * Tracks when this node next tests another node's fence devices, and which failure it reports.
  *
- * <p>All nodes test at the same moment when a host returns or the file changes, and many power switches allow one session. A failure therefore
- * counts only if a second test confirms it, for which each node waits a different time.
+ * <p>When a host returns or the fence file changes, all nodes test at the same moment, but many power switches allow
+ * only one session. A failure therefore counts only if a second test confirms it, and each node waits a different time
+ * before its second test.
  *
- * @param hasFailed whether the latest test has failed
+ * @param hasFailed true if the latest test has failed
  * @param problem the failure, once it is confirmed
  */
 public record DeviceCheck(long dueNanos, boolean hasFailed, Optional<String> problem) {
 
-    /** Also after a confirmed failure, because devices lock an account after frequent wrong passwords. */
+    /**
+     * The interval between tests. It also applies after a confirmed failure, because devices lock an account after
+     * frequent wrong passwords.
+     */
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     private static final Duration TURN = Duration.ofSeconds(15);

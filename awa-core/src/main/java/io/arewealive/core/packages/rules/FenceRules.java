@@ -19,11 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which node calls a fence, and follows the call of this one. A fence belongs to one revision of a {@link Presence}: it begins only
- * after the cluster has confirmed that revision, and is abandoned when the record changes. Not thread-safe.
+ * Decides which node fences another node, and tracks this node's fence call. A fence call is tied to one revision of a
+ * {@link Presence}: it starts only after the cluster has confirmed that revision, and is abandoned when the record
+ * changes. Not thread-safe.
  */
 final class FenceRules {
-    /** @param others the revisions of the presences that other packages had on the node, if the fence ends those, too */
+    /**
+     * The presence that this node is fencing.
+     *
+     * @param others the revisions of other packages' presences on the same node, by package name, for the packages that
+     *     this fence also stops
+     */
     private record Target(
             Presence presence, long revision, boolean wasLost, boolean byAgent, Map<String, Long> others) {}
 
@@ -31,12 +37,15 @@ final class FenceRules {
     private long call;
     private Optional<CallResult> result = Optional.empty();
 
-    /** The event for a fence that was no longer needed, but may have hit the host. */
+    /** The pending event for a fence that became unnecessary, but may still have powered off the host. */
     private Optional<ClusterEventDraft> notice = Optional.empty();
 
     /**
-     * Returns whether a node that is online must be switched off. That is not so for what a probe has found, which may be wrong on all nodes,
-     * nor while an operator works there, nor at the price of the quorum: storage that hangs makes the stops of several hosts fail.
+     * Returns true if an online node must be powered off because its stop has failed.
+     *
+     * <p>A package that a probe has merely found is no reason, because the probe may be wrong on all nodes. A node in
+     * maintenance is not fenced, because an operator is working on it. Fencing must also not cost the quorum, because
+     * hanging storage makes the stops of several hosts fail.
      */
     static boolean isDueAfterFailedStop(PackageStep step, Presence presence) {
         PackageView view = step.view();
@@ -55,8 +64,9 @@ final class FenceRules {
     }
 
     /**
-     * Returns how long this node leaves the fence to others; empty if it does not fence now. The holder is first. After each failure the next
-     * candidate is, because it may have a better connection to the device.
+     * Returns how long this node waits for other nodes to fence first; empty if this node does not fence now. The
+     * holder has the first turn. After each failure, the next candidate goes first, because it may have a better
+     * connection to the device.
      */
     Optional<Duration> turn(PackageStep step, Presence presence) {
         PackageView view = step.view();
@@ -84,7 +94,10 @@ final class FenceRules {
                 : step.view().definition().start();
     }
 
-    /** One call of an agent serves all packages of a lost host. The first by name that another node can take over makes it. */
+    /**
+     * Returns true if another package is responsible for fencing the host. One agent call covers all packages of a lost
+     * host, so the call is made for the first package by name that another node can take over.
+     */
     private static boolean isLeftToOtherPackage(PackageStep step, Presence presence) {
         return step.usesAgent(presence)
                 && step.view().isLost(presence.node())
@@ -98,7 +111,10 @@ final class FenceRules {
                                 && !each.run().isFrozen());
     }
 
-    /** Asks the cluster whether the presence is still the latest. This node may not have received a report of the stop yet. */
+    /**
+     * Proposes a conditional write that confirms that the presence is still current; fencing starts once the write
+     * succeeds. This is necessary because this node may not have received a stop report yet.
+     */
     Proposal proposeFence(PackageStep step, Presence presence) {
         boolean byAgent = step.usesAgent(presence);
         Map<String, Long> others = step.otherPackages()
@@ -153,7 +169,10 @@ final class FenceRules {
         }
     }
 
-    /** Decides again before the call, and while it lasts. A success counts in any case. */
+    /**
+     * Returns true if the fence has become unnecessary. This is checked before and during the call. A fence that has
+     * already succeeded is always recorded.
+     */
     private boolean isUnneeded(PackageStep step, Target fence) {
         PackageView view = step.view();
         Presence presence = fence.presence();
@@ -190,7 +209,10 @@ final class FenceRules {
                 () -> notice = Optional.empty()));
     }
 
-    /** The other packages come first, because the write for this one ends the fence. */
+    /**
+     * Returns the next change that records a successful fence. The other packages' presences are written first, one at
+     * a time, because the write for this package completes the fence.
+     */
     private static Change succeeded(PackageStep step, Target done) {
         Presence presence = done.presence();
         if (!step.hasRealFence(presence)) {

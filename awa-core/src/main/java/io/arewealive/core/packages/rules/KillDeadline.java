@@ -6,14 +6,18 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Decides when the systemd units of a stopping package are killed: a second before another node may assume that the package is stopped. Each
- * lease renewal postpones that, and a recorded slow or failed stop cancels it. So a node that keeps its lease never kills a unit. Not thread-safe.
+ * Decides when the systemd units of a stopping package are killed, which is one second before another node may assume
+ * that the package is stopped. Each lease renewal postpones the deadline, and a recorded slow or failed stop cancels
+ * it. A node that keeps its lease therefore never kills a unit. Not thread-safe.
  */
 final class KillDeadline {
 
     private long deadlineNanos;
 
-    /** Notes how long the lease still lasts; zero if it has expired. */
+    /**
+     * Recomputes the deadline from the remaining lease time. Zero means that the lease has expired, and leaves the
+     * deadline unchanged.
+     */
     void renew(PackageStep step, Duration leaseRemaining, PackageDefinition definition) {
         if (!leaseRemaining.isZero()) {
             deadlineNanos = step.nanos()
@@ -33,7 +37,11 @@ final class KillDeadline {
         }
     }
 
-    /** The record of a kept run does not count, because the write of its adoption may have replaced it unnoticed. */
+    /**
+     * Returns true if the stored presence prevents other nodes from taking over after a timeout. The presence of a kept
+     * run does not count, because the write that records the adoption may have replaced it without this node knowing
+     * yet.
+     */
     private static boolean isTakeoverBlocked(PackageStep step, Presence.Run run) {
         Presence own = step.view().own().orElse(null);
         return own != null

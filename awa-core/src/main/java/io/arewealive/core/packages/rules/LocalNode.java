@@ -9,37 +9,48 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What the rules of a package know about their own node, beyond the records. No method waits or has an effect. */
+/**
+ * The local state that the rules of a package need in addition to the records. No method blocks or has side effects.
+ */
 public interface LocalNode {
 
     /**
-     * The leadership of the package, while this node has it.
+     * The package's leadership, while this node holds it.
      *
-     * @param left for how long it is certain
+     * @param left how much longer the leadership is guaranteed
      */
     record Lease(long token, LeaderRecord holder, Duration left) {}
 
-    /** Returns with what this node has joined the election; empty if it has not, or has withdrawn. */
+    /**
+     * Returns the definition and options with which this node joined the election; empty if it has not joined, or has
+     * withdrawn.
+     */
     Optional<PackageDecision.Enter> candidacy();
 
     Optional<Lease> lease();
 
-    /** Returns the time until the lease with this token may expire, also while its leadership is being handed over; zero if it may have. */
+    /**
+     * Returns the time until the lease with this token may expire; zero if it may already have expired. Also works
+     * while the leadership is being handed over.
+     */
     Duration leaseRemaining(long token);
 
-    /** Returns the unit that systemd is still stopping for the current run, unless an operator has set a limit for that. */
+    /**
+     * Returns the unit that systemd is still stopping for the current run, unless an operator has set a stop timeout
+     * for that unit.
+     */
     Optional<String> stoppingUnit();
 
     /** Returns whether the control on this node has a fence command. Every script counts as having one. */
     boolean hasFence();
 
-    /** Returns what guards a run on this node. */
+    /** Returns the guard that a run with this definition would have on this node. */
     HostGuard guard(PackageDefinition definition);
 
     /** Returns how long the fence agent of a node may take. */
     Duration agentLimit(String node);
 
-    /** Returns why the control script on this node cannot be used, if it has one. */
+    /** Returns why the control script on this node cannot be used; empty if it is usable or the node has none. */
     Optional<String> defect();
 
     HostFacts facts();
@@ -47,25 +58,31 @@ public interface LocalNode {
     /** Returns the {@link Presence.Run#stoppedDigest} of the current stop supervisor. */
     String stoppedDigest();
 
-    /** Returns the {@link Presence.Run#failureDigest} of the next run. No two runs have the same. */
+    /** Returns the {@link Presence.Run#failureDigest} of the next run. Each run has a different digest. */
     String failureDigest();
 
-    /** Returns when the stop supervisor has stopped the last run, if it has. */
+    /** Returns when the stop supervisor stopped the last run; empty if it has not. */
     OptionalLong stoppedNanos();
 
     /** Returns whether a stop supervisor has sent the secret with this digest. */
     boolean hasReceived(String digest);
 
-    /** Returns whether the stop supervisor of an earlier start of this node is still at work. */
+    /** Returns true if the stop supervisor of this node's previous process is still running. */
     boolean hasPreviousSupervisor();
 
-    /** Returns whether the permission of the current stop supervisor has expired, so that no package can start until it is replaced. */
+    /**
+     * Returns true if the current stop supervisor's permission has expired. No package can start until the supervisor
+     * is replaced.
+     */
     boolean hasExpiredSupervisor();
 
-    /** Returns whether this is an incarnation of this data directory. After a restore, other directories have had the same node id. */
+    /**
+     * Returns true if the incarnation was started from this node's data directory. After a restore, the same node id
+     * has also been used by other directories.
+     */
     boolean isOwnIncarnation(long incarnation);
 
-    /** Returns whether this node has begun a run of another package, and has not ended it. */
+    /** Returns true if this node has begun a run of the given package, and that run has not ended. */
     boolean runs(String otherPackage);
 
     boolean isClosing();

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Follows a package that leaves this node because of its maintenance. It may return only during that move, because the operator then begins to
- * work on the host. Not thread-safe.
+ * Tracks a package that moves away because this node is in maintenance. The package may return only during that move,
+ * because afterward the operator starts working on the host. Not thread-safe.
  */
 final class MaintenanceMove {
-    /** When the package last ran on this node in its maintenance; empty if the move is over. */
+    /** When the package last ran on this node during the node's maintenance; empty if the move is over. */
     private OptionalLong leftNanos = OptionalLong.empty();
 
     private OptionalLong arrivedNanos = OptionalLong.empty();
@@ -34,7 +34,7 @@ final class MaintenanceMove {
         }
     }
 
-    /** Returns the time in which each node can try the group once. */
+    /** Returns the time that it takes for every node to try to start the group once. */
     private static Duration longestMove(PackageStep step, List<String> group) {
         return group.stream()
                 .map(name -> step.placement().packages().view(name).definition().longestMove())

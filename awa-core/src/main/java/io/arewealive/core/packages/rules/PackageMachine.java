@@ -17,13 +17,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * All decisions of one node about one package. The lease selects the node that may start the package; the {@link Presence} records say when
- * that is safe.
+ * Makes all decisions of one node about one package. The lease selects the node that may start the package, and the
+ * {@link Presence} records determine when a start is safe.
  *
- * <p>Does no I/O: records, results and the time are the input, decisions the output. Not thread-safe.
+ * <p>Performs no I/O: the inputs are records, call results and the time, and the outputs are decisions. Not
+ * thread-safe.
  */
 public final class PackageMachine {
-    /** After a write, the next one waits until the records have changed, at most for this time. */
+    /** After a write, the next write waits until the records have changed, but at most this long. */
     private static final Duration WRITE_PAUSE = Duration.ofMillis(200);
 
     private final String name;
@@ -54,7 +55,7 @@ public final class PackageMachine {
         results.put(number, result);
     }
 
-    /** Reports that the last probe was one of other resources. */
+    /** Reports that the package's resources have changed, so the last probe must be repeated. */
     public void resourcesChanged() {
         probes.repeat();
     }
@@ -70,7 +71,7 @@ public final class PackageMachine {
         refusal = outcome instanceof Outcome.Refused && !isOutdated ? Optional.of(outcome.explain()) : Optional.empty();
     }
 
-    /** Returns what to do now. Call it after each input, and several times a second. */
+    /** Returns the actions to perform now. Call this after each input, and several times a second. */
     public List<PackageDecision> decide(PackageRules placement, LocalNode local, long nanos) {
         var step = new PackageStep(
                 placement.packages().view(name), placement, local, nanos, () -> ++lastNumber, new ArrayList<>());
@@ -110,7 +111,10 @@ public final class PackageMachine {
         return step.decisions();
     }
 
-    /** Only the holder writes while it can, because nodes learn of a rename at different moments. */
+    /**
+     * Proposes to update the node names in the package's records after a rename. As long as there is a holder that is
+     * not lost, only the holder writes, because nodes learn of a rename at different times.
+     */
     private static Optional<Proposal> followRenames(PackageStep step) {
         PackageView view = step.view();
         boolean isWriter = step.isHolder()
@@ -140,17 +144,23 @@ public final class PackageMachine {
         }
     }
 
-    /** Returns whether this node has announced a run, and has not ended it. */
+    /** Returns true if this node has announced a run that has not ended. */
     public boolean hasRun() {
         return runs.current().isPresent();
     }
 
-    /** Returns whether the lease may be released: there is no run, and the records say so unless there is no quorum. */
+    /**
+     * Returns true if the lease may be released. This requires that there is no run and, if there is a quorum, that the
+     * stop is recorded.
+     */
     public boolean isSettled() {
         return isSettled;
     }
 
-    /** Returns whether the next change of the records probably lets this node continue. */
+    /**
+     * Returns true if this node is probably waiting for a record change, so that the next change should trigger an
+     * evaluation.
+     */
     public boolean isWaiting() {
         return isWaiting;
     }
@@ -162,12 +172,12 @@ public final class PackageMachine {
                         .filter(any -> probes.finding() == ProbeRules.Finding.STOP_FAILED));
     }
 
-    /** Returns why the last probe has ruled this node out. */
+    /** Returns why this node cannot run the package, according to the last probe. */
     public Optional<String> inability() {
         return probes.inability();
     }
 
-    /** Returns why the cluster refuses the records of this node, for example because the store is full. */
+    /** Returns why the cluster rejects this node's writes, for example because the store is full. */
     public Optional<String> refusal() {
         return refusal;
     }

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The start order and placement of packages that follow from all definitions. Of packages that run together, the first in the start order
- * chooses the node, and the others follow it. Names of packages that do not exist yet are ignored.
+ * The start order and the placement constraints that follow from all package definitions. In a group of packages that
+ * run together, the first package in the start order determines the node, and the others follow it. Names of packages
+ * that do not exist yet are ignored.
  */
 public final class PackageRelations {
 
@@ -28,7 +29,11 @@ public final class PackageRelations {
     private final Map<String, SortedSet<String>> apart = new HashMap<>();
     private final List<String> order;
 
-    /** @param plans the definitions of all packages, by name */
+    /**
+     * Computes the relations.
+     *
+     * @param plans the definitions of all packages, by name
+     */
     public PackageRelations(Map<String, PackageDefinition> plans) {
         this.plans = new TreeMap<>(plans);
         this.plans.forEach((name, definition) -> {
@@ -83,7 +88,7 @@ public final class PackageRelations {
         return predecessors.getOrDefault(name, new TreeSet<>());
     }
 
-    /** Returns the packages that start after this one, and stop before it. */
+    /** Returns the packages that directly depend on this one: they start after it, and stop before it. */
     public SortedSet<String> followers(String name) {
         SortedSet<String> followers = new TreeSet<>();
         predecessors.forEach((other, its) -> {
@@ -94,7 +99,7 @@ public final class PackageRelations {
         return followers;
     }
 
-    /** Returns how long the packages that stop before this one should take at most, one after the other. */
+    /** Returns the longest time that the dependent packages should take to stop, in dependency order. */
     public Duration longestWait(String name) {
         return order.contains(name)
                 ? followers(name).stream()
@@ -105,8 +110,9 @@ public final class PackageRelations {
     }
 
     /**
-     * Returns how long the stop of a package waits for others on its node, so that other nodes must wait that much longer. Addresses alone do
-     * not wait: they expire with the lease.
+     * Returns how long the stop of a package may wait for dependent packages on its node. Other nodes must wait that
+     * much longer before a takeover. A package that consists only of addresses does not wait, because its addresses
+     * expire with the lease.
      */
     public Duration stopDelay(String name) {
         return plan(name).scripted() ? longestWait(name) : Duration.ZERO;
@@ -124,7 +130,10 @@ public final class PackageRelations {
         return all;
     }
 
-    /** Returns the packages that run on the same node, including this one. The first of them chooses the node. */
+    /**
+     * Returns the packages that run on the same node, including this one, in start order. The first package determines
+     * the node.
+     */
     public List<String> group(String name) {
         Set<String> group = groups.getOrDefault(name, new TreeSet<>(Set.of(name)));
         return order.stream().filter(group::contains).toList();
@@ -172,7 +181,10 @@ public final class PackageRelations {
                 .map(none -> "no node may run all of " + String.join(", ", group) + ", which run together");
     }
 
-    /** Returns the nodes that may run all packages of the group; empty if each may run on any node. */
+    /**
+     * Returns the nodes that may run all packages of the group; an empty {@code Optional} if no package restricts its
+     * nodes.
+     */
     private Optional<Set<String>> commonNodes(Set<String> group) {
         return group.stream()
                 .map(name -> plan(name).nodes())
@@ -184,7 +196,10 @@ public final class PackageRelations {
                 });
     }
 
-    /** Finds the dependency cycle. Follows predecessors that are not in the start order either, until one occurs again. */
+    /**
+     * Describes the dependency cycle that keeps a package out of the start order. Follows the predecessors that are
+     * also missing from the start order, until a package repeats.
+     */
     private Optional<String> cycle(String name) {
         List<String> way = new ArrayList<>();
         String at = name;

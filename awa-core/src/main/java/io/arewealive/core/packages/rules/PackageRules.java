@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param packages the state of all packages
  * @param relations the start order and placement of all packages
- * @param canRun whether this node has what it needs to run a package
+ * @param canRun tests whether this node has a usable control for a package
  */
 public record PackageRules(PackagesSnapshot packages, PackageRelations relations, Predicate<String> canRun) {
 
@@ -34,24 +34,31 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     private static final int NO_LINK_PRIORITY = -2;
     private static final Duration FAILBACK_DELAY = Duration.ofSeconds(10);
 
-    /** The links of all nodes do not fail or return at the same moment, even if their switch does. */
+    /**
+     * How long a better link on another node must persist before a package moves. The nodes' links do not fail or
+     * return at the same moment, even if they share a switch.
+     */
     private static final Duration LINK_DELAY = Duration.ofSeconds(2);
 
-    /** Lets a node receive the file of a new package, or probe it again on a file system that has just been mounted. */
+    /**
+     * How long a group member must be unusable on this node before the group moves. The delay lets the node receive the
+     * file of a new package, or probe the package again on a file system that has just been mounted.
+     */
     private static final Duration UNUSABLE_DELAY = Duration.ofSeconds(15);
 
-    /** How long a node does not claim a package that has failed there. */
+    /** How long a node waits before it claims a package again that has failed on that node. */
     static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
 
     /** How long a package must run for its start to count as a success. */
     static final Duration PROBATION = Duration.ofMinutes(1);
 
     /**
-     * A reason to move a package to another node, although this one can run it.
+     * A reason to move a package to another node, although this node can run it.
      *
-     * @param reason identifies the move. Each is made once: a package that returns after it could not run on the other node
-     * @param steady how long the reason must persist
-     * @param rest how long this node does not claim the package again
+     * @param reason identifies the move. Each move is made only once, so a package that returns because it could not
+     *     run on the other node stays here
+     * @param steady how long the reason must persist before the move
+     * @param rest how long this node waits before it claims the package again
      */
     record Move(String reason, Duration steady, Duration rest) {}
 
@@ -59,16 +66,16 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
      * Returns the options for the election; empty if this node should not participate.
      *
      * @param mayReturn see {@link MaintenanceMove}
-     * @param isObeyed whether a package that starts before this one must run now
+     * @param isObeyed tests whether a predecessor is currently required to be running
      */
     Optional<LeadershipOptions> options(String name, boolean mayReturn, Predicate<String> isObeyed) {
         PackageView view = packages.view(name);
         Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
-        if (keeper.isPresent()) { // it needs the lease to adopt the package, even if it then has to stop it
+        if (keeper.isPresent()) { // that node needs the lease to adopt the package, even if only to stop it
             return keeper.filter(packages.status().viewerId()::equals).map(any -> options(MOVED_PRIORITY));
         }
 
-        if (desiredState(name).run() && isInMaintenance(name)) { // it stays on its node, and no other node takes over
+        if (desiredState(name).run() && isInMaintenance(name)) { // the package stays where it is
             return isHere(name) || isResuming(name)
                     ? Optional.of(options(priority(name, packages.self())))
                     : Optional.empty();
@@ -87,7 +94,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 : Optional.empty();
     }
 
-    /** Returns whether this process is about to start the package again in its maintenance. */
+    /** Returns true if this process is about to restart the package during its maintenance; see {@code Resumption}. */
     boolean isResuming(String name) {
         NodeId self = packages.status().viewerId();
         return packages.view(name)
@@ -99,7 +106,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 && canResume(name);
     }
 
-    /** Every node must be there to probe: in maintenance, the record of an absent one does not prove that the package is stopped. */
+    /**
+     * Returns true if the package can be restarted on this node during its maintenance. Every node must be available to
+     * probe, because in maintenance an absent node's record does not prove that the package is stopped there.
+     */
     boolean canResume(String name) {
         PackageView view = packages.view(name);
         boolean canAllProbe = view.others()
@@ -113,7 +123,6 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return new LeadershipOptions(priority, false);
     }
 
-    /** Returns whether the package is in maintenance mode. */
     private boolean isInMaintenance(String name) {
         return desiredState(name).restAt(packages.wall()).isPresent();
     }
@@ -137,8 +146,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns whether maintenance of this node keeps the package away. In maintenance mode a node starts no packages and hands over the
-     * running ones, except those that no other node can run. It takes one back that has failed on all of them.
+     * Returns true if this node's maintenance keeps the package away. A node in maintenance starts no packages, and
+     * hands over its running packages unless no other node can run them. It takes a package back if the package has
+     * failed on all other nodes.
      */
     private boolean isKeptAwayByMaintenance(String name, boolean mayReturn) {
         if (!packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)) {
@@ -151,7 +161,11 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return !mayReturn || destinations.exist() || destinations.failed().isEmpty();
     }
 
-    /** A node in maintenance comes last in the election, so nodes whose starts fail slowly would otherwise take turns for ever. */
+    /**
+     * Returns true if this node, on which the package has failed, should withdraw in favor of a node in maintenance
+     * that offers to take the package back. A node in maintenance comes last in the election, so nodes whose starts
+     * fail slowly would otherwise take turns forever.
+     */
     private boolean yieldsToReturningNode(String name) {
         Destinations destinations = destinations(name);
         return destinations.hasFailedOn(packages.self())
@@ -181,12 +195,15 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return readyNodes(name).findAny().isPresent();
     }
 
-    /** Returns whether all packages run that must run before this one. */
+    /** Returns true if all predecessors of the package are running. */
     private boolean havePredecessorsStarted(String name) {
         return relations.predecessors(name).stream().allMatch(this::runs);
     }
 
-    /** Includes a package that is halting, because that waits for the stop of its followers. */
+    /**
+     * Returns true if the package is running or halting. A halting package counts because it waits for its dependent
+     * packages to stop.
+     */
     boolean hasStarted(String name) {
         PackageStatus status = packages.packages().get(name);
         return runs(name) || (status != null && status.state() == PackageState.HALTING);
@@ -217,7 +234,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .toList();
     }
 
-    /** Returns whether no package on this node must run apart from this one. */
+    /**
+     * Returns true if no {@code apart} constraint keeps the package off this node. If both packages are already here,
+     * the one that is earlier in the start order may stay.
+     */
     private boolean isFree(String name) {
         return relations.apart(name).stream()
                 .noneMatch(other -> isHere(other) && !(isHere(name) && relations.precedes(name, other)));
@@ -257,7 +277,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return failedBeside(name).or(() -> unusableBeside(name)).or(() -> better(name));
     }
 
-    /** Returns the candidates that are known to have the links which the group of a package lacks on this node. */
+    /** Returns the candidates that are known to have all the links that the package's group lacks on this node. */
     private List<String> nodesWithBetterLink(String name) {
         List<String> cutOff = group(name).stream()
                 .filter(each -> packages.reportsLink(each, packages.self(), HostFacts.Link.DOWN))
@@ -275,7 +295,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return destinations(name).lacksLink(node);
     }
 
-    /** A package that must run together with this one has failed here, and another node may be able to run both. */
+    /**
+     * Returns a move if another package of the group has failed on this node, and another node may be able to run the
+     * whole group.
+     */
     private Optional<Move> failedBeside(String name) {
         return hasReadyNode(name) || destinations(name).hasReturningNode()
                 ? group(name).stream()
@@ -286,7 +309,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 : Optional.empty();
     }
 
-    /** This node cannot start a package of the group, and another node has not reported that. */
+    /**
+     * Returns a move if this node cannot start another package of the group, and a ready node has reported no such
+     * defect.
+     */
     private Optional<Move> unusableBeside(String name) {
         return group(name).stream()
                 .skip(1)
@@ -307,7 +333,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     private Optional<Move> better(String name) {
         int own = Math.max(
-                priority(name, packages.self()), plan(name).priorityOf(packages.self())); // its own start may succeed
+                priority(name, packages.self()), plan(name).priorityOf(packages.self())); // ignore own failed start
         return plan(name).failback()
                 ? packages.status().nodes().stream()
                         .filter(node -> priority(name, node.name()) > own && isReadyFor(name, node.name()))
@@ -334,7 +360,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return joinsGroupOn(name, node) ? GROUP_PRIORITY : plan(name).priorityOf(node);
     }
 
-    /** Returns whether an operator has just added or started the package, and the rest of its group already runs on this node. */
+    /**
+     * Returns true if an operator has just added or started the package, and another package of its group is already on
+     * the given node.
+     */
     private boolean joinsGroupOn(String name, String node) {
         return packages.holder(name).isEmpty()
                 && packages.records().revision(PackageRecords.REPORTS, name)
@@ -355,7 +384,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                         && !packages.candidates(name).contains(better.name()));
     }
 
-    /** Returns whether a package is held that must stop before this one. */
+    /** Returns true if a package that depends on this one has a holder, and so must stop first. */
     boolean isNeeded(String name) {
         return relations.followers(name).stream()
                 .anyMatch(each -> packages.holder(each).isPresent());
@@ -377,7 +406,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                                 && !packages.hasReported(view, packages.status().viewerId())));
     }
 
-    /** Returns the packages that this one needs on its own node and that do not run here, such as the file system of a database. */
+    /**
+     * Returns the packages that this package depends on, that must run on the same node, and that are not running here.
+     * An example is the file system of a database.
+     */
     List<PackageView> missingBase(String name) {
         return relations.group(name).stream()
                 .filter(each ->
@@ -387,7 +419,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .toList();
     }
 
-    /** Returns how long the order of packages may delay the stop supervisor of a node, which reports when all of them are stopped. */
+    /**
+     * Returns how long the stop order may delay a node's stop supervisor, which sends its report only when all packages
+     * are stopped.
+     */
     Duration longestStopDelay(NodeId node) {
         return packages.definitions().keySet().stream()
                 .filter(each -> packages.view(each)
@@ -400,8 +435,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns the packages for which the stop supervisor delays the stop of this one. There are none while a node of an earlier version could
-     * take over, because that would not allow for the delay.
+     * Returns the packages that the stop supervisor must stop before this one. The set is empty while a node with an
+     * earlier version could take over, because that node would not allow for the delay.
      */
     public Set<String> stoppedBefore(String name) {
         Set<String> followers = relations.allFollowers(name);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The status of packages according to this node's copy of the records. */
+/** Builds the packages section of the status from this node's copy of the records. */
 public final class PackageSection {
 
     public static final String UNKNOWN_ON_LOST_NODE =
@@ -34,7 +34,10 @@ public final class PackageSection {
                 .toList();
     }
 
-    /** Returns the status of all defined packages, including where else they may run, sorted by name. */
+    /**
+     * Returns the status of all defined packages, sorted by name. The status also reflects the other nodes on which a
+     * package may be running.
+     */
     public static List<PackageStatus> read(
             RecordSnapshot records, List<LeadershipStatus> leaderships, ClusterStatus status) {
         return read(records, leaderships).stream()
@@ -61,7 +64,7 @@ public final class PackageSection {
         Optional<String> node = view.held()
                 .filter(any -> reported.token().isPresent())
                 .flatMap(held -> view.row(held.holder().node()))
-                .map(NodeStatus::name) // it may have been renamed
+                .map(NodeStatus::name) // the node may have been renamed
                 .or(reported::node);
         Optional<Presence> awaited =
                 view.unconfirmed().filter(each -> !view.hasLease(each)).findFirst();
@@ -135,7 +138,7 @@ public final class PackageSection {
             long last = LeadershipController.tokenOf(PackageStatus.LEADERSHIP_PREFIX + name, records);
             token = last == 0
                     ? OptionalLong.empty()
-                    : OptionalLong.of(last); // without a quorum, no other node can hold it either
+                    : OptionalLong.of(last); // without a quorum, a frozen package keeps its last holder
         }
         OptionalLong current = token;
         boolean isCurrent = report.filter(said -> current.equals(OptionalLong.of(said.token())))
@@ -169,7 +172,10 @@ public final class PackageSection {
                         .or(() -> report.flatMap(PackageReport::problem)));
     }
 
-    /** Returns whether this is the leadership of a package, whose problems are reported as those of the package. */
+    /**
+     * Returns true if the leadership belongs to a package. The problems of such a leadership are reported as package
+     * problems.
+     */
     public static boolean isOfPackage(String leadership) {
         return leadership.startsWith(PackageStatus.LEADERSHIP_PREFIX);
     }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /**
  * The input and the output of one evaluation of the rules of a package.
  *
- * @param placement where packages should run
- * @param nanos the monotonic clock
- * @param numbers provides the numbers of calls
+ * @param placement the rules that decide where packages should run
+ * @param nanos the current time of the monotonic clock
+ * @param numbers generates call numbers
  * @param decisions collects the output
  */
 record PackageStep(
@@ -62,13 +62,16 @@ record PackageStep(
         return placement.canRun().test(view.name());
     }
 
-    /** Returns whether the node of a presence is fenced by its agent, and not by the control. */
+    /** Returns true if the presence's node is fenced by its fence agent rather than by the package's fence command. */
     boolean usesAgent(Presence presence) {
         return presence.run().guard().byAgent()
                 || local.guard(view.definition()).byAgent();
     }
 
-    /** Returns whether the success of a fence proves anything. A script that ignores the argument succeeds, too. */
+    /**
+     * Returns true if a successful fence proves that the package is stopped. That requires a fence agent or a declared
+     * fence command, because a script that ignores the argument {@code fence} also succeeds.
+     */
     boolean hasRealFence(Presence presence) {
         return view.definition().fences() || usesAgent(presence);
     }
@@ -80,17 +83,17 @@ record PackageStep(
                 .map(placement.packages()::view);
     }
 
-    /** Returns how long a stop may wait for the packages that stop before. */
+    /** Returns how long a stop may wait for the dependent packages. */
     Duration stopDelay() {
         return placement.relations().stopDelay(view.name());
     }
 
-    /** Returns whether this node has the leadership, according to records that are at least as new as that. */
+    /** Returns true if this node holds the lease, and the records already show that lease. */
     boolean isHolder() {
         return local.lease().filter(lease -> view.isCurrent(lease.token())).isPresent();
     }
 
-    /** Returns whether the records say that a process of this data directory has left the package running. */
+    /** Returns true if the records say that a process with this data directory has left the package running. */
     boolean isKeptHere() {
         return view.own()
                 .filter(own -> own.state() == Presence.State.KEPT
@@ -98,7 +101,7 @@ record PackageStep(
                 .isPresent();
     }
 
-    /** Returns the revision of the desired state, which each command of an operator changes. */
+    /** Returns the revision of the desired state, which every operator command changes. */
     long desiredRevision() {
         return placement().packages().desired(view.name()).revision();
     }
@@ -112,7 +115,7 @@ record PackageStep(
                 placement.packages().incarnationOf(id));
     }
 
-    /** Returns whether a node reports its presence, and is not lost. */
+    /** Returns true if a node is not lost, and is one that writes {@link Presence} records. */
     boolean isReporting(NodeId node) {
         return placement.packages().incarnationOf(node) != 0 && !view.isLost(node);
     }
@@ -121,7 +124,10 @@ record PackageStep(
         return placement.packages().hasReported(view, node);
     }
 
-    /** Returns the other nodes whose probes are missing. Addresses are not probed: they expire by themselves. */
+    /**
+     * Returns the other nodes that have not reported a probe in the current round. A package that consists only of
+     * addresses needs no probes, because addresses expire by themselves.
+     */
     List<NodeId> unreported() {
         return placement.packages().reporters().keySet().stream()
                 .filter(node -> view.definition().scripted()
@@ -131,7 +137,7 @@ record PackageStep(
                 .toList();
     }
 
-    /** Returns whether the package is known to run on no other node. This is the condition of every start. */
+    /** Returns true if the package is known to be stopped on all other nodes. Every start requires this. */
     boolean isStoppedElsewhere() {
         return view.others().noneMatch(Presence::mayRun) && unreported().isEmpty();
     }

@@ -30,13 +30,14 @@ import java.util.function.UnaryOperator;
 /**
  * The state of all packages at one moment, as known to this node.
  *
- * @param records the records from which it was read
- * @param definitions the definitions, by the name of the package. They and the desired states have the current names of the nodes
- * @param desiredStates what operators want of each package, with the revision of the record
+ * @param records the records from which the snapshot was read
+ * @param definitions the definitions, by package name. The definitions and the desired states use the current node
+ *     names
+ * @param desiredStates the desired state of each package, with the revision of its record
  * @param packages the status of each package
  * @param status the status of the nodes
- * @param reporters the incarnations of the nodes that report their {@link Presence}, including this one
- * @param wall the time of the cluster
+ * @param reporters the incarnations of the nodes that report their {@link Presence}, including this node
+ * @param wall the cluster time
  */
 public record PackagesSnapshot(
         RecordSnapshot records,
@@ -47,7 +48,7 @@ public record PackagesSnapshot(
         Map<NodeId, Long> reporters,
         Instant wall) {
 
-    /** The desired state of a package and the revision of its record; 0 if there is none. */
+    /** The desired state of a package and the revision of its record. The revision is 0 if there is no record. */
     public record DesiredPackage(DesiredPackageState desired, long revision) {
         private static final DesiredPackage NONE = new DesiredPackage(DesiredPackageState.DEFAULT, 0);
     }
@@ -104,15 +105,19 @@ public record PackagesSnapshot(
         return new PackageView(name, records, status, wall);
     }
 
-    /** Returns the incarnation of a node; 0 if it runs no packages, or an earlier version. */
+    /** Returns the incarnation of a node; 0 if the node cannot host packages or runs an earlier version. */
     long incarnationOf(NodeId node) {
         return reporters.getOrDefault(node, 0L);
     }
 
-    /** Returns whether the current process of a node has reported in the current round, or need not. */
+    /**
+     * Returns true if a node's current process has reported in the current probe round, or if an operator has overruled
+     * the node.
+     */
     boolean hasReported(PackageView view, NodeId node) {
         long known = incarnationOf(node);
-        // In a large cluster, the record of a restarted node can arrive long before its facts.
+        // Accept a newer incarnation from a node that is not monitored directly. In a large cluster, a restarted node's
+        // record can arrive long before the facts that announce its new incarnation.
         boolean isDistant = view.row(node).flatMap(NodeStatus::reportedBy).isPresent();
         return view.presence(node)
                 .filter(each -> each.state() == Presence.State.OVERRULED
@@ -158,8 +163,8 @@ public record PackagesSnapshot(
     }
 
     /**
-     * Returns whether the node is in maintenance mode. Maintenance of the whole cluster does not count, because packages stay where they
-     * are then.
+     * Returns true if the node is in maintenance. Cluster-wide maintenance does not count, because packages stay on
+     * their nodes during it.
      */
     static boolean isInMaintenance(NodeStatus node) {
         return node.maintenance().filter(window -> !window.wholeCluster()).isPresent();
@@ -171,7 +176,10 @@ public record PackagesSnapshot(
                 .anyMatch(each -> !each.equals(self()) && isNode(each, PackagesSnapshot::isAvailable));
     }
 
-    /** Returns whether this node, which is closing and has stopped the package, should wait until another one runs it. */
+    /**
+     * Returns true if this node, which is closing and has stopped the package, should keep waiting for another node to
+     * run it.
+     */
     public boolean isHandoverPending(String name) {
         boolean runs = Optional.ofNullable(packages.get(name))
                 .filter(each -> each.node().filter(self()::equals).isEmpty())
@@ -186,15 +194,19 @@ public record PackagesSnapshot(
                 && !isOwnProbeAwaited();
     }
 
-    /** This node may be the only one that can run the package, so its restart must not wait for further attempts. */
+    /**
+     * Returns true if the package has failed on another node. This node may be the only one that can run the package,
+     * so its restart must not wait for further attempts elsewhere.
+     */
     private boolean hasFailedElsewhere(PackageView view) {
         return view.lastFailure().isPresent()
                 && view.report().filter(last -> last.node().equals(self())).isEmpty();
     }
 
     /**
-     * A node that has stopped all its packages to close no longer probes. If a command begins a new round meanwhile, the other nodes start nothing
-     * until it has left.
+     * Returns true if other nodes are waiting for a probe from this node. A closing node that has stopped all its
+     * packages does not probe anymore. If a command starts a new probe round in the meantime, the other nodes start
+     * nothing until this node has left.
      */
     private boolean isOwnProbeAwaited() {
         return definitions.keySet().stream()

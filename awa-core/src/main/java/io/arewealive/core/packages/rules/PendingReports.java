@@ -10,9 +10,15 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The reports of a holder that are not stored yet. They are written in order, and repeated as long as their lease lasts. Not thread-safe. */
+/**
+ * Queues the holder's reports until they are stored. The reports are written in order, and retried as long as their
+ * lease lasts. Not thread-safe.
+ */
 final class PendingReports {
-    /** A frozen package keeps changing its state without a quorum. The oldest reports are dropped then. */
+    /**
+     * The queue capacity, beyond which the oldest reports are dropped. A frozen package keeps changing its state
+     * without a quorum, when nothing can be stored.
+     */
     private static final int MAX_REPORTS = 16;
 
     private final Deque<PackageReport> queue = new ArrayDeque<>();
@@ -20,7 +26,7 @@ final class PendingReports {
     private Optional<String> before = Optional.empty();
     private PackageState lastState = PackageState.HALTED;
 
-    /** Sets the leadership to which the following reports belong. */
+    /** Sets the election reasons and the previous node for the following reports. */
     void begin(List<String> reasons, Optional<String> previousNode) {
         why = reasons;
         before = previousNode;
@@ -58,7 +64,7 @@ final class PendingReports {
         return queue.isEmpty();
     }
 
-    /** Discards the reports that are stored, or can no longer be. */
+    /** Discards the reports that are already stored, or that cannot be stored because their lease has ended. */
     void update(PackageStep step) {
         while (!queue.isEmpty() && isObsolete(step, queue.getFirst())) {
             queue.removeFirst();

@@ -9,22 +9,26 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Decides for how long one stop of a healthy package waits for systemd. Each step extends its time limit, as long as the lease is renewed. So a
- * host that is cut off at 200 s gives up at about 300 s with a limit of 100 s, just as if its stop had begun with the cut.
+ * Decides how long the stop of a healthy package waits for systemd. As long as the lease is renewed, each step restarts
+ * the stop timeout. For example, with a timeout of 100 s, a host that is partitioned after 200 s gives up after about
+ * 300 s, as if its stop had begun with the partition.
  *
- * @param sinceNanos when the stop began
- * @param since the same in the time of the cluster
- * @param limit the time limit of a stop
+ * @param sinceNanos when the stop began, by the monotonic clock
+ * @param since when the stop began, in cluster time
+ * @param limit the stop timeout
  */
 record PlannedStop(long sinceNanos, Instant since, Duration limit) {
-    /** Most stops are over by then, and need no record. A later record would leave a longer time in which a cut can cause a second run. */
+    /**
+     * How long a stop runs before it is recorded as slow. Most stops finish sooner and need no record. A longer delay
+     * would widen the window in which a partition can cause a second run.
+     */
     private static final Duration RECORD_DELAY = Duration.ofSeconds(2);
 
     static PlannedStop begin(PackageStep step, PackageDefinition definition) {
         return new PlannedStop(step.nanos(), step.view().now().truncatedTo(ChronoUnit.MILLIS), definition.stop());
     }
 
-    /** Returns what the stop waits for, if it deserves more time now. */
+    /** Returns the slow stop if systemd is still stopping a unit and the stop qualifies for more time. */
     Optional<SlowStop> findSlowStop(PackageStep step, long token) {
         if (!step.hasElapsed(sinceNanos, RECORD_DELAY)
                 || step.hasElapsed(sinceNanos, SlowStop.LIMIT.minus(limit))
@@ -35,7 +39,9 @@ record PlannedStop(long sinceNanos, Instant since, Duration limit) {
         return step.local().stoppingUnit().map(unit -> new SlowStop(unit, since));
     }
 
-    /** Returns whether the cluster has committed that no node may presume the stop of this run. */
+    /**
+     * Returns true if the cluster has committed the slow stop, so that no node will presume that this run has stopped.
+     */
     static boolean isRecorded(PackageStep step, long token) {
         return step.view().isCurrent(token)
                 && step.view()

@@ -12,12 +12,12 @@ import io.arewealive.kv.KvWrite;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the stored {@link Presence} of this node equal to what this node knows. Not thread-safe. */
+/** Keeps this node's stored {@link Presence} in sync with what this node knows. Not thread-safe. */
 final class PresenceRules {
     private final RunRules runs;
     private final ProbeRules probes;
 
-    /** Whether the package was not stopped here at a time when other nodes may have presumed that it was. */
+    /** True if the package was not stopped here at a time when other nodes may have presumed that it was. */
     private boolean wasLate;
 
     PresenceRules(RunRules runs, ProbeRules probes) {
@@ -25,7 +25,10 @@ final class PresenceRules {
         this.probes = probes;
     }
 
-    /** Remembers what a node without a quorum must report later. Called before the results of calls are applied. */
+    /**
+     * Remembers a late stop, which a node without a quorum can only report later. Called before the results of calls
+     * are applied.
+     */
     void observe(PackageStep step) {
         State stored = stored(step).state();
         if (stored == State.STOPPED || !step.view().definition().scripted()) { // no node takes an address in use
@@ -45,7 +48,8 @@ final class PresenceRules {
         Presence stored = stored(step);
         long incarnation = stored.host().incarnation();
         if (stored.mayRun() && incarnation != 0 && !step.local().isOwnIncarnation(incarnation)) {
-            // This node has taken over the id after a restore, and cannot speak for the machine that had it.
+            // This node has taken over the node id after a restore, and cannot report for the machine that had the id.
+            // Move that machine's presence to a synthetic id.
             return Optional.of(new Proposal(new Change(
                     step.writes().put(stored.detached()), step.writes().delete(stored.node()))));
         }
@@ -100,7 +104,10 @@ final class PresenceRules {
                 : stray(step, stored, State.FOUND, run, "its lease has ended there, but its stop is not complete");
     }
 
-    /** Without a control, this node can neither supervise nor stop what its former process has left running. */
+    /**
+     * Returns the presence for a package that the previous process has left running. Adds a problem if this node has no
+     * control, because it can then neither supervise nor stop the package.
+     */
     private static Presence ofKept(PackageStep step, Presence stored) {
         if (step.hasControl()) {
             return stored;
@@ -113,7 +120,7 @@ final class PresenceRules {
 
     private Presence ofProbe(PackageStep step, Presence stored) {
         boolean hadRun = stored.mayRun() && stored.state() != State.UNANSWERED;
-        // A host that was reset has no armed watchdog.
+        // Drop a watchdog guard, because the watchdog is not armed after the host has been reset.
         Presence.Run found = hadRun && !stored.run().guard().byWatchdog()
                 ? stored.run().unsupervised()
                 : stored.run().over();
@@ -133,7 +140,10 @@ final class PresenceRules {
         };
     }
 
-    /** Tells the other nodes that this one takes care of the package, so that they do not fence it. */
+    /**
+     * Changes a started presence to {@code CHECKING}. This tells the other nodes that this node is taking care of the
+     * package, so that they do not fence it.
+     */
     private static Presence checking(PackageStep step, Presence stored) {
         return stored.state() == State.STARTED
                 ? new Presence(
@@ -165,7 +175,10 @@ final class PresenceRules {
                 : stored;
     }
 
-    /** The first problem is kept, because each attempt may give another text. */
+    /**
+     * Returns the presence for a package that is not stopped although it should be. Keeps the first problem message,
+     * because each attempt may produce a different text.
+     */
     private static Presence stray(PackageStep step, Presence stored, State state, Presence.Run run, String why) {
         if (stored.state() == State.OVERRULED
                 && stored.host().incarnation() == step.self().incarnation()) {

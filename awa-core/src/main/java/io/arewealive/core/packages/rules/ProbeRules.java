@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Decides when this node probes a package of which it has no run, and stops one that it finds. Not thread-safe. */
+/**
+ * Decides when this node probes a package that it is not running, and when it stops a stray run that a probe has found.
+ * Not thread-safe.
+ */
 final class ProbeRules {
     private static final Duration FIRST_RETRY = Duration.ofMillis(200);
     private static final Duration MAX_RETRY = Duration.ofSeconds(5);
@@ -18,14 +21,17 @@ final class ProbeRules {
     /** The result of the last probe. */
     enum Finding {
         NONE,
-        /** This node has no control for the package, or its status command cannot be run. */
+        /** This node has no control for the package, or the status command cannot be run. */
         UNABLE,
-        /** Its status command fails while a package that it needs does not run here. Then it does not run here either. */
+        /**
+         * The status command fails while a package that this package depends on is not running here. This package then
+         * cannot be running here either.
+         */
         WITHOUT_BASE,
         STOPPED,
-        /** The package is not stopped: it runs, or its state is unknown. */
+        /** The package is running, or its state is unknown. */
         NOT_STOPPED,
-        /** It is still not stopped after the time that a stop may take. */
+        /** The package is still not stopped after the stop timeout. */
         STOP_FAILED,
         /** The package is stopped, but this host cannot run it. */
         UNFIT
@@ -83,8 +89,8 @@ final class ProbeRules {
                         .own()
                         .filter(own -> own.state() == Presence.State.STOPPED)
                         .isPresent();
-        // A closing node may stay for another package, and the others wait for its probes. None must delay the record
-        // of its stop.
+        // A closing node keeps probing, because it may stay up for another package while other nodes wait for its
+        // probes. However, a probe must not delay the recording of this node's own stop.
         boolean awaitsRecord = step.local().isClosing()
                 && step.view()
                         .own()
@@ -126,7 +132,10 @@ final class ProbeRules {
         }
     }
 
-    /** An update may start the program on a standby, or remove it. Nothing waits for this search, and only a probe acts on its result. */
+    /**
+     * Returns true if this node is a standby that should periodically search for a stray run. A software update may
+     * start the program on a standby, or remove it. Nothing waits for the search, and its result only triggers a probe.
+     */
     private boolean maySearch(PackageStep step) {
         return step.placement().runs(step.view().name())
                 && !step.local().isClosing()
@@ -162,7 +171,7 @@ final class ProbeRules {
         }
     }
 
-    /** Returns whether the status command reports a run that may be that of another host. */
+    /** Returns true if the status command reports a running package, but may be seeing the run on another host. */
     boolean seesOtherRun() {
         return scope.seesOtherRun();
     }
@@ -189,7 +198,8 @@ final class ProbeRules {
             return;
         }
         if (result.kind() != CallResult.Kind.IMPAIRED && step.local().isClosing() && !isStray()) {
-            // The host may be shutting down. If this node left with the report of a possible run, it would be fenced.
+            // Discard the result, because the host may be shutting down. If this node reported a possible run and then
+            // left, it would be fenced.
             pause(step, MAX_RETRY);
             return;
         }
@@ -199,7 +209,7 @@ final class ProbeRules {
         }
         problem = result.message() + (stops > 0 ? stopFailure : "");
         if (result.kind() == CallResult.Kind.IMPAIRED && !isStray()) {
-            inability = inability.or(result::problem); // it is stored, and each attempt may give another text
+            inability = inability.or(result::problem); // it is stored, so keep the first of the varying texts
             unable(requestedRound);
             pause(step, MAX_RETRY);
             return;
@@ -244,13 +254,16 @@ final class ProbeRules {
         }
     }
 
-    /** Records the stop of a run. It has verified the state after any maintenance that ended during the run. */
+    /**
+     * Records that a run has stopped. The stop has verified the package's state, so a node maintenance that ended
+     * during the run requires no new probe.
+     */
     void runEnded(long inRound) {
         wasNodeInMaintenance = false;
         stopped(inRound);
     }
 
-    /** Records that a check which began in this round has found the package stopped. */
+    /** Records that a check that began in the given round has found the package stopped. */
     private void stopped(long inRound) {
         finding = Finding.STOPPED;
         inability = Optional.empty();
@@ -277,7 +290,7 @@ final class ProbeRules {
         return finding;
     }
 
-    /** Returns the round of the finding. */
+    /** Returns the probe round to which the finding belongs. */
     long round() {
         return round;
     }

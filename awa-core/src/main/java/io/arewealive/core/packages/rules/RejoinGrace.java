@@ -13,16 +13,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Gives the nodes that are absent when the quorum returns time to report before they are fenced. For example, the ports of a switch come up
- * seconds apart after its restart, and the holder behind the last one has long stopped its package. An election gives no such time, because
- * the holder may have been the leader of the log. Not thread-safe.
+ * Gives the nodes that are still absent when the quorum returns some time to report before they are fenced. For
+ * example, the ports of a restarted switch come up seconds apart, and the holder behind the last port stopped its
+ * package long ago.
+ *
+ * <p>A mere Raft election grants no grace period, because the lost holder may have been the Raft leader. Not
+ * thread-safe.
  */
 final class RejoinGrace {
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final Duration MAINTENANCE_GRACE = Duration.ofMinutes(1);
     private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
 
-    /** The nodes that were lost at any time since the quorum was. */
+    /** The nodes that were lost at any time during the current quorum outage. */
     private final Set<NodeId> lost = new HashSet<>();
 
     /** When the quorum returned, for each node that has not been online since. */
@@ -49,7 +52,11 @@ final class RejoinGrace {
                         .isEmpty());
     }
 
-    /** @param turn how long this node leaves the fence to others */
+    /**
+     * Returns true if the node must not be fenced yet.
+     *
+     * @param turn how long this node waits for other nodes to fence first
+     */
     boolean protects(PackageStep step, NodeId node, Duration turn) {
         Long sinceNanos = absent.get(node);
         boolean isInMaintenance =

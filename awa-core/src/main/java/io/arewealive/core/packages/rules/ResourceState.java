@@ -1,23 +1,26 @@
 package io.arewealive.core.packages.rules;
 
-/** What a status command or a resource agent has reported on this host. {@link StatusPhase} says what follows from it. */
+/**
+ * The state that a status command or a resource agent has reported on this host. {@link StatusPhase} interprets the
+ * state.
+ */
 public sealed interface ResourceState {
     /** Returns a sentence for operators. */
     String detail();
 
-    /** It runs. Outside of a run, one resource that runs is enough. */
+    /** The package is running. Outside of a run, this is reported if any one resource is running. */
     record Running(String detail) implements ResourceState {}
 
-    /** It runs only in part, or with a fault. */
+    /** The package is running only partly, or with a fault. */
     record Degraded(String detail) implements ResourceState {}
 
-    /** It is stopped. During a run, one resource that is stopped is enough. */
+    /** The package is stopped. During a run, this is reported if any one resource is stopped. */
     record Stopped(String detail) implements ResourceState {}
 
     /** The command has reported an error. */
     record Failed(String detail) implements ResourceState {}
 
-    /** The command has begun, and has ended without an exit code. */
+    /** The command was started, but did not return an exit code. */
     record TimedOut(String detail) implements ResourceState {}
 
     /** The command could not be started. */

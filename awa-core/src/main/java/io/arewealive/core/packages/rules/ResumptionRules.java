@@ -9,14 +9,18 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Keeps the {@link Resumption} of a package in maintenance. A closing server writes it only after a check, because it must not start what an
- * operator has stopped by hand. Its next process marks it as due, and deletes it after one attempt. Not thread-safe.
+ * Maintains the {@link Resumption} of a package in maintenance. A closing server writes the record only after a
+ * successful check, because it must not restart a package that an operator has stopped manually. The server's next
+ * process marks the record as due, and deletes it after one start attempt. Not thread-safe.
  */
 final class ResumptionRules {
     /** How long the check and the write may delay the stop. */
     private static final Duration CLOSE_DELAY = Duration.ofSeconds(3);
 
-    /** The time for the election. Later, the probes are too old; nodes of an earlier version never make them. */
+    /**
+     * The time allowed for the election, in addition to the status timeout. After that, the resumption is abandoned,
+     * because the probes are too old, and nodes with an earlier version never probe for it.
+     */
     private static final Duration START_MARGIN = Duration.ofSeconds(15);
 
     private final RunRules runs;
@@ -44,7 +48,7 @@ final class ResumptionRules {
         }
     }
 
-    /** Returns whether the stop waits for the check or for the record. */
+    /** Returns true if the stop must wait for the check, or for the resumption to be recorded. */
     boolean delaysStop(PackageStep step) {
         return call != 0
                 && check.map(CallResult::isOk).orElse(true)

@@ -19,8 +19,9 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 
 /**
- * Decides when this node starts, checks, restarts and stops a package. A start needs the lease, the package stopped on all nodes, and a
- * stored {@link Presence} that announces it. Each start is followed by stops until one succeeds. Not thread-safe.
+ * Decides when this node starts, checks, restarts and stops a package. A start requires the lease, the package to be
+ * stopped on all nodes, and a stored {@link Presence} that announces the start. Every start is eventually followed by a
+ * stop, which is retried until it succeeds. Not thread-safe.
  */
 final class RunRules {
     static final Duration RETRY_DELAY = Duration.ofSeconds(5);
@@ -56,10 +57,13 @@ final class RunRules {
     private long nextCallNanos;
     private OptionalLong keepNanos = OptionalLong.empty();
 
-    /** Whether the stop supervisor may not know the run: from before it is detached until after it is adopted. */
+    /**
+     * True while the stop supervisor may not know the run, which is from before the run is detached until after it is
+     * adopted.
+     */
     private boolean isKept;
 
-    /** Whether the last run of this process has ended with a stop. */
+    /** True if this process's last run has ended with a stop. */
     private boolean hasStopped;
 
     /** When other nodes may consider the package stopped, unless the lease is renewed. */
@@ -68,7 +72,7 @@ final class RunRules {
     /** Present during the first attempt to stop a package that has not failed. */
     private Optional<PlannedStop> plannedStop = Optional.empty();
 
-    /** The revision of the definition with which the last start has failed; empty once a check has succeeded. */
+    /** The revision of the definition with which the last start failed; empty once a check has succeeded. */
     private OptionalLong failedDefinition = OptionalLong.empty();
 
     private long runningNanos;
@@ -84,7 +88,7 @@ final class RunRules {
 
     void decide(PackageStep step) {
         if (!step.view().desired().run() || !failedDefinition.equals(definitionRevision(step))) {
-            failedDefinition = OptionalLong.empty(); // an operator may have repaired it
+            failedDefinition = OptionalLong.empty(); // an operator may have repaired the package
         }
         switch (phase) {
             case IDLE ->
@@ -112,14 +116,18 @@ final class RunRules {
                 .revision(PackageRecords.DEFINITIONS, step.view().name()));
     }
 
-    /** Leaves the package running if the server closes, once that is recorded. Returns whether the stop must wait for that. */
+    /**
+     * Detaches the run if the server is closing and the package should keep running, once the presence records that.
+     * Returns true if the stop must be held back in the meantime.
+     */
     boolean keep(PackageStep step) {
         boolean isUp = isRunning() || (isKept && phase == Phase.STARTING);
         if (!isUp || !step.local().isClosing() || !step.view().keepsRunning() || definition.watchdog()) {
             return phase == Phase.DETACHING;
         }
         keepNanos = OptionalLong.of(keepNanos.orElse(step.nanos()));
-        // The record of an adoption does not count, because a write that ends it may be on its way.
+        // Mark the run as kept only after the presence says STARTED. A KEPT presence that is left from an adoption does
+        // not count, because the write that replaces it may be in flight.
         isKept |= isRecorded(step);
         if (isKept && isRunning() && isRecorded(step)) {
             phase = Phase.DETACHING;
@@ -152,7 +160,7 @@ final class RunRules {
     private boolean mayStart(PackageStep step, Lease lease) {
         if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())
                 || step.local().hasExpiredSupervisor()) {
-            candidacy.resign(step, SHORT_DELAY); // the proof of the former stop supervisor would end this lease
+            candidacy.resign(step, SHORT_DELAY); // the old supervisor's exit proof would end this lease
             return false;
         }
         if (step.placement().relations().apart(step.view().name()).stream().anyMatch(step.local()::runs)) {
@@ -172,7 +180,10 @@ final class RunRules {
                 && step.isStoppedElsewhere();
     }
 
-    /** Begins only while the record says that the package is stopped, so that no delayed write of a stop can follow the announcement. */
+    /**
+     * Begins to announce a run. Except for an adoption, this waits until the presence says that the package is stopped,
+     * so that a delayed write of an earlier stop cannot follow the announcement.
+     */
     private void announce(PackageStep step, Lease lease) {
         isKept = awaitsAdoption(step);
         if ((step.view().mayRunHere() && !isKept) || !reports.isEmpty()) {
@@ -218,7 +229,10 @@ final class RunRules {
         watch(step, lease);
     }
 
-    /** The previous holder of the lease may only have tried to fence, and then has reported nothing. */
+    /**
+     * Returns the node that ran the package last. The stored report is preferred to the previous lease holder, which
+     * may only have tried to fence and never have started the package.
+     */
     private static Optional<String> previousNode(PackageStep step, Lease lease) {
         return step.view()
                 .report()
@@ -228,7 +242,8 @@ final class RunRules {
     }
 
     private void watch(PackageStep step, Lease lease) {
-        // The stop supervisor may have acted, with or without success, although the lease has survived.
+        // Stop if the presence has changed. The stop supervisor may have tried to stop the package, successfully or
+        // not, although the lease has survived.
         if (step.view()
                 .own()
                 .filter(own -> own.state() != Presence.State.STARTED && own.state() != Presence.State.KEPT)
@@ -265,7 +280,10 @@ final class RunRules {
         }
     }
 
-    /** The presence reports the loss first, so that the status can tell it from a failure. */
+    /**
+     * Returns an impaired result instead of the check's result if the link is down. This waits until the presence
+     * reports the lost link, so that the status can distinguish a lost link from a package failure.
+     */
     private static CallResult withLink(PackageStep step, CallResult check) {
         return step.local().facts().link() == HostFacts.Link.DOWN
                         && step.view().own().filter(Presence::lacksLink).isPresent()
@@ -282,8 +300,8 @@ final class RunRules {
     }
 
     private void stop(PackageStep step, Optional<String> why) {
-        // Many programs end soon after a start that has succeeded, for example because they cannot read their
-        // configuration.
+        // Count an early failure as a failed start. Many programs exit soon after a successful start, for example
+        // because they cannot read their configuration.
         if (why.isPresent() && (phase == Phase.STARTING || !step.hasElapsed(runningNanos, PackageRules.PROBATION))) {
             failedDefinition = definitionRevision(step);
         }
@@ -324,11 +342,11 @@ final class RunRules {
                 stop(step, Optional.empty());
             }
         } else if (phase == Phase.RUNNING && step.view().isInMaintenance()) {
-            callAfter(step, Duration.ZERO); // the operator may have stopped it since the check began
+            callAfter(step, Duration.ZERO); // ignore the result: an operator may have stopped the package
         } else if (result.kind() == CallResult.Kind.SUPERSEDED) {
             stop(step, Optional.empty());
         } else if (result.kind() == CallResult.Kind.FAILED) {
-            // When the lease ends, the stop supervisor stops the package. That is no failure of the package.
+            // Do not count a failure if the lease has expired, because the stop supervisor then stops the package.
             stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
         } else if (phase == Phase.STARTING) {
             phase = Phase.RUNNING;
@@ -349,7 +367,7 @@ final class RunRules {
         plannedStop = Optional.empty();
         stopProblem = result.problem();
         if (!result.isOk()) {
-            run = describe(step, run.token(), run.failureDigest()); // a proof of an earlier supervisor is refuted
+            run = describe(step, run.token(), run.failureDigest()); // void an earlier supervisor's proof
             step.decide(new PackageDecision.Warn(result.message()));
             reports.addIfChanged(step, run, PackageState.BLOCKED, stopProblem);
             return;
@@ -358,7 +376,7 @@ final class RunRules {
         hasStopped = true;
         probes.runEnded(callRound);
         if (definition.watchdog()) {
-            probes.repeat(); // the run may have failed because it could not be armed
+            probes.repeat(); // the run may have failed because the watchdog could not be armed
         }
         reports.add(step, run, failure.isEmpty() ? PackageState.HALTED : PackageState.FAILED, failure);
         boolean isRestart = failure.isPresent()
@@ -387,19 +405,19 @@ final class RunRules {
         return phase == Phase.RUNNING;
     }
 
-    /** Returns whether the run has lasted longer than other nodes wait for it. */
+    /** Returns true if the run has continued beyond the time at which other nodes may presume it stopped. */
     boolean isOverdue(PackageStep step) {
         return hasStarted()
                 && step.nanos() - overdueNanos > 0
                 && step.local().stoppedNanos().orElse(step.nanos()) - overdueNanos > 0;
     }
 
-    /** Returns whether the last start on this node has failed, or the package has soon after it. */
+    /** Returns true if the last start on this node has failed, or the package failed soon after that start. */
     boolean hasFailedStart() {
         return failedDefinition.isPresent();
     }
 
-    /** Returns the addresses that are defined, and that the current run does not have. */
+    /** Returns the defined addresses that the current run does not have. */
     List<String> pendingAddresses(PackageStep step) {
         return step.view().definition().addresses().stream()
                 .filter(each -> hasStarted() && !definition.addresses().contains(each))

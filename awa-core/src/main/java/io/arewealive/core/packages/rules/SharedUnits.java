@@ -10,14 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Gives each systemd unit of this host to one package. Two packages with the same unit would each stop it as a stray run of their own. */
+/**
+ * Assigns each systemd unit of this host to one package. Otherwise, two packages with the same unit would each stop the
+ * unit as a stray run.
+ */
 public final class SharedUnits {
     private SharedUnits() {}
 
     /**
-     * Returns why packages must leave this host alone, by their names.
+     * Returns the reason why a package must not use this host, by package name, for each package whose unit belongs to
+     * another package.
      *
-     * @param units the units in the files of this host, by the name of the package
+     * @param units the units in this host's package files, by package name
      */
     public static Map<String, String> conflicts(Map<String, List<String>> units, PackagesSnapshot packages) {
         List<String> all = units.values().stream().flatMap(List::stream).toList();
@@ -44,7 +48,11 @@ public final class SharedUnits {
         return conflicts;
     }
 
-    /** The package that was started last comes before the older definition, so that it keeps its unit while it moves or is defined again. */
+    /**
+     * Orders packages by their claim to a shared unit: running here, running elsewhere, most recently started, and then
+     * oldest definition. A recent start outranks an older definition, so that a package keeps its unit while it moves
+     * or is redefined.
+     */
     private static Comparator<PackageView> byRight() {
         return Comparator.comparing((PackageView view) ->
                         view.own().filter(SharedUnits::hasRun).isEmpty())

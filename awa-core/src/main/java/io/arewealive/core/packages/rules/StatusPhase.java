@@ -12,18 +12,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Why a node asks for the {@link ResourceState} of a package, and what each state then means. OK is always the state that the node expects. */
+/**
+ * The purpose for which a node queries a package's {@link ResourceState}, which determines how each state is
+ * interpreted. The result is OK if the state is the one that the node expects.
+ */
 public enum StatusPhase {
-    /** Before a start, the package must be stopped. */
+    /** A probe before a start, which expects the package to be stopped. */
     PROBE,
-    /** A standby looks for a second run. Degraded proves none, because a script with a syntax error has that exit code, too. */
+    /**
+     * A standby's search for a second run. A degraded state does not prove a second run, because a script with a syntax
+     * error returns the same exit code.
+     */
     SEARCH,
-    /** A server takes over what its former process has left running. The first check follows. */
+    /** A server's adoption of a package that its previous process has left running. The first regular check follows. */
     ADOPTION,
-    /** The package must run. It is not stopped for a command that could not be started, because its stop would fail, too. */
+    /**
+     * A periodic check, which expects the package to be running. If the status command cannot be started, the package
+     * is not stopped, because the stop would also fail.
+     */
     CHECK;
 
-    /** The columns are the phases. */
+    /** The result for each state, with one column per phase in declaration order. */
     private static final Map<Class<? extends ResourceState>, List<Kind>> TABLE = Map.of(
             ResourceState.Running.class, List.of(FAILED, IMPAIRED, OK, OK),
             ResourceState.Degraded.class, List.of(FAILED, FAILED, OK, IMPAIRED),
@@ -33,7 +42,7 @@ public enum StatusPhase {
             ResourceState.Unknown.class, List.of(IMPAIRED, FAILED, OK, IMPAIRED),
             ResourceState.NotInstalled.class, List.of(IMPAIRED, UNFIT, OK, FAILED));
 
-    @SuppressWarnings("EnumOrdinal") // the index of the column
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the column index
     public CallResult resultOf(ResourceState state) {
         Kind kind = Objects.requireNonNull(TABLE.get(state.getClass())).get(ordinal());
         return kind == OK ? CallResult.OK : new CallResult(kind, state.detail());

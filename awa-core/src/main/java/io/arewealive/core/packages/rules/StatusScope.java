@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Finds out whether the status command of a standby tells its own host from the one that runs the package. One that reads a shared file, or asks
- * the address of the package, sees the regular run, and a stop on this node could end that. Not thread-safe.
+ * Determines whether a standby's status command checks only its own host. A command that reads a shared file or queries
+ * the package's virtual IP address also sees the holder's run, and a stop on the standby could then stop that run. Not
+ * thread-safe.
  */
 final class StatusScope {
     /** The time for the report of a failed check to arrive. */
@@ -23,8 +24,9 @@ final class StatusScope {
     private OptionalLong stoppedNanos = OptionalLong.empty();
 
     /**
-     * A shared status also says "stopped" when the regular run has just crashed. So that answer counts only when the holder has had the time to
-     * check its run, and has reported no change.
+     * Concludes that the command is local if it has reported "stopped" while the package runs on another node. A
+     * command that sees the holder's run also reports "stopped" when that run has just crashed. The answer therefore
+     * counts only after the holder has had time to check its run, and has reported no change.
      */
     void observe(PackageStep step, boolean runsElsewhere) {
         PackageView view = step.view();

@@ -25,21 +25,25 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Decides about the {@link Presence} of other nodes that do not report themselves: clears it if there is evidence, has the node fenced, or
- * blocks the package with an alert. Not thread-safe.
+ * Resolves the {@link Presence} of other nodes that do not report for themselves. Clears the presence if there is
+ * evidence of a stop, has the node fenced, or blocks the package with an alert. Not thread-safe.
  */
 final class TakeoverRules {
     /** How long a frozen package stays with a lost node, and how long an online node has to show that it can still write. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    /** Waiting times begin again when any of this changes. */
+    /** The circumstances of a wait for a node. The wait restarts when any component changes. */
     private record Situation(long revision, long token, boolean hasLease, boolean isLost) {
         Situation at(long other) {
             return new Situation(other, token, hasLease, isLost);
         }
     }
 
-    /** @param runSinceNanos like {@code sinceNanos}, but a failed fence does not begin it again */
+    /**
+     * A wait for one node.
+     *
+     * @param runSinceNanos like {@code sinceNanos}, but not reset by a failed fence
+     */
     private record Wait(Situation situation, int failedFences, long sinceNanos, long runSinceNanos) {
         Wait next(Situation now, int failures, long nanos) {
             if (now.equals(situation)) {
@@ -58,7 +62,7 @@ final class TakeoverRules {
         this.fences = fences;
     }
 
-    /** Notes since when this node has been waiting for each other one. Time without a quorum does not count. */
+    /** Records how long this node has been waiting for each other node. Time without a quorum does not count. */
     void observe(PackageStep step) {
         rejoin.observe(step);
         PackageView view = step.view();
@@ -111,7 +115,10 @@ final class TakeoverRules {
         return Optional.of(new Proposal(step.writes().presence(next)));
     }
 
-    /** Every node stores what it has received, since the others may not have. A failed stop also counts after the takeover. */
+    /**
+     * Stores a report that this node has received from another node's stop supervisor. Every node does this, because
+     * the other nodes may have missed the report. A failed stop is stored even after the takeover.
+     */
     private static Optional<Proposal> reportedBySupervisor(PackageStep step, Presence presence) {
         if (presence.mayRun() && step.local().hasReceived(presence.run().stoppedDigest())) {
             return write(step, presence.in(State.STOPPED));
@@ -126,7 +133,10 @@ final class TakeoverRules {
                 : write(step, presence.in(State.STOP_FAILED).withProblem(why));
     }
 
-    /** Revokes the lease of a process that is gone and does not run the package. That of a frozen package would not expire. */
+    /**
+     * Revokes the lease of a process that is gone and is not running the package, because the lease of a frozen package
+     * would never expire.
+     */
     private Optional<Proposal> releaseUnusedLease(PackageStep step) {
         PackageView view = step.view();
         ClusterSnapshot.HeldLease held = view.held().orElse(null);
@@ -153,7 +163,7 @@ final class TakeoverRules {
     private Optional<Proposal> resolve(PackageStep step, Presence presence) {
         PackageView view = step.view();
         NodeId node = presence.node();
-        if (presence.state() == State.UNANSWERED) { // as if the node had not been online
+        if (presence.state() == State.UNANSWERED) { // treat a node that is gone as if it had never been online
             return step.isHolder() && !step.isReporting(node)
                     ? write(step, presence.in(State.PRESUMED))
                     : Optional.empty();
@@ -181,7 +191,10 @@ final class TakeoverRules {
                         "its node is online, but has not reported that it is stopped");
     }
 
-    /** The lost node keeps its lease, so there is no other holder that could raise the alert. */
+    /**
+     * Fences the lost holder of a frozen package, or else records a problem. Any node records the problem, because the
+     * lost node keeps its lease, so there is no other holder that could raise the alert.
+     */
     private Optional<Proposal> resolveFrozen(PackageStep step, Presence presence) {
         if (canFence(step, presence)) {
             return fence(step, presence, GRACE);
@@ -191,7 +204,9 @@ final class TakeoverRules {
                 : Optional.empty();
     }
 
-    /** Decides about a silent node whose lease has ended. */
+    /**
+     * Decides whether to presume the stop, to fence, or to block the package, for a silent node whose lease has ended.
+     */
     private Optional<Proposal> takeOver(PackageStep step, Presence presence, Duration delay) {
         HostGuard guard = presence.run().guard();
         if (guard.byWatchdog() || (!presence.outlastsNode() && !hasFence(step, presence))) {
@@ -211,7 +226,8 @@ final class TakeoverRules {
         if (presence.outlastsNode()) {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
-        // Another machine may have the address now, so this does not replace a fence that is known to exist.
+        // Trust a replacement's probe only if there is no real fence, because a different machine may have the address
+        // now.
         if (presence.failedFences() == 0 && !step.hasRealFence(presence) && isStoppedAtSameAddress(step, presence)) {
             return write(step, presence.in(State.STOPPED));
         }
@@ -229,7 +245,11 @@ final class TakeoverRules {
                 && view.presence(successor.id()).map(Presence::state).equals(Optional.of(State.STOPPED));
     }
 
-    /** A failure that was recorded before the reset must not count again after it. One that arrives later shows that there was no reset. */
+    /**
+     * Proposes to record the package as presumably stopped. If a stop failure is already recorded, the digests are
+     * removed, so that the same failure does not count again after the watchdog reset. Otherwise they are kept, because
+     * a failure report that arrives later shows that the host was not reset.
+     */
     private static Proposal presume(PackageStep step, Presence silent) {
         Presence.Run run = silent.state() == State.STOP_FAILED ? silent.run().unsupervised() : silent.run();
         var next = new Presence(silent.host(), State.PRESUMED, silent.round(), run);
@@ -238,7 +258,10 @@ final class TakeoverRules {
         return new Proposal(new Change(List.of(), events).and(step.writes().presence(next)));
     }
 
-    /** An agent does not wait for the stop on a lost host, unless its report is likely to spare the host. */
+    /**
+     * Returns how long to wait before fencing. A fence agent powers off a lost host without waiting for the stop,
+     * unless only the server has exited, in which case a stop report is likely to arrive and spare the host.
+     */
     private static Duration fenceDelay(PackageStep step, Presence presence, Duration delay) {
         if (step.usesAgent(presence) && step.view().isLost(presence.node())) {
             return step.view().hasServerEnded(presence.node()) ? GRACE : Duration.ZERO;
@@ -253,7 +276,11 @@ final class TakeoverRules {
                 || step.usesAgent(presence);
     }
 
-    /** Where the package probably still runs, only a real fence counts. */
+    /**
+     * Returns true if fencing can clear the presence. If the package is probably still running, only a
+     * {@linkplain PackageStep#hasRealFence real fence} counts. A node whose name now belongs to another node cannot be
+     * fenced.
+     */
     private static boolean canFence(PackageStep step, Presence presence) {
         return (!presence.outlastsNode() || step.hasRealFence(presence))
                 && step.view().namesake(presence).isEmpty();
@@ -276,7 +303,7 @@ final class TakeoverRules {
                 : Optional.empty();
     }
 
-    /** Returns how long a node may need to stop the package and to verify that. */
+    /** Returns how long a node may need to stop the package and verify the stop. */
     private static Duration reportTime(PackageStep step) {
         PackageDefinition definition = step.view().definition();
         return definition

@@ -1,4 +1,4 @@
-/** Decides when a package is probed, fenced, started and stopped. No I/O, thread or clock. */
+/** Decides when a package is probed, fenced, started and stopped. Uses no I/O, thread or clock. */
 @NullMarked
 package io.arewealive.core.packages.rules;
 
