@@ -16,13 +16,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Access of a controller to its node.
+ * Gives a controller access to its node.
  *
  * @param incarnation the incarnation of the node, which increases with each start
  * @param snapshot returns the latest snapshot of the node
  * @param records the replicated records
  * @param store submits commands to the replicated log
- * @param guard notifies other nodes when this process has ended, if there is a guard process
+ * @param guard the guard process, if any, which notifies other nodes when this process exits
  * @param nanos the monotonic clock
  * @param wall the wall clock
  */
@@ -43,7 +43,9 @@ public record ControllerContext(
                         && node.maintenance().isPresent());
     }
 
-    /** Returns the time of the cluster: that of most nodes, so that a single wrong clock has no effect. */
+    /**
+     * Returns the cluster time, which is the median of the nodes' clocks, so that a single wrong clock has no effect.
+     */
     public Instant clusterTime() {
         return MajorityClock.timeAt(snapshot.get(), nanos.getAsLong(), wall.get());
     }
@@ -69,7 +71,10 @@ public record ControllerContext(
             submit(Optional.empty(), command, timeout, then);
         }
 
-        /** The same with the id of an earlier command. Only the first command with an id is applied, and all have its outcome. */
+        /**
+         * Submits a command, optionally with the id of an earlier command. Only the first command with a given id is
+         * applied, and each retry receives that command's outcome.
+         */
         void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then);
     }
 }

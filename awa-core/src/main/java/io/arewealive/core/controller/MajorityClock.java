@@ -8,22 +8,26 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * The median of the clocks of this node and the online ones that it monitors, so that a single wrong clock does not start jobs. Of an even number
- * of clocks the earlier of the two middle ones counts, so that no job starts too early.
+ * Computes the cluster time, which is the median of the clocks of this node and the online nodes that it monitors. The
+ * median prevents a single wrong clock from starting jobs. With an even number of clocks, the earlier of the two middle
+ * clocks is used, so that no job starts too early.
  */
 public final class MajorityClock {
 
-    /** Smaller differences are ignored. */
+    /** An offset below this value is treated as zero. */
     private static final long TOLERANCE_MILLIS = 500;
 
     private MajorityClock() {}
 
-    /** Returns the difference between that time and the clock of this node, in milliseconds. */
+    /** Returns the cluster time minus this node's clock, in milliseconds. */
     public static long offsetMillis(ClusterStatus status) {
         return offsetMillis(status, 0);
     }
 
-    /** Returns that time, even if the clock of this node has been set since the snapshot. */
+    /**
+     * Returns the current cluster time. The result is correct even if this node's clock has been set since the snapshot
+     * was taken.
+     */
     public static Instant timeAt(NodeSnapshot snapshot, long nanos, Instant wall) {
         Instant expected = snapshot.status().takenAt().plusNanos(nanos - snapshot.publishedNanos());
         return wall.plusMillis(offsetMillis(snapshot.status(), wall.toEpochMilli() - expected.toEpochMilli()));
@@ -31,7 +35,7 @@ public final class MajorityClock {
 
     private static long offsetMillis(ClusterStatus status, long ownJumpMillis) {
         double[] offsets = new double[status.nodes().size() + 1];
-        int count = 1; // this node
+        int count = 1; // this node, with an offset of 0
         for (NodeStatus node : status.nodes()) {
             if (node.state() == NodeState.ONLINE
                     && !node.id().equals(status.viewerId())

@@ -5,7 +5,10 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import java.util.Optional;
 
-/** Tells from the status whether a feature of a {@link Protocol} version may be used. A node whose version is unknown does not prevent that. */
+/**
+ * Determines from the status whether the features of a {@link Protocol} version may be used. A node whose version is
+ * unknown does not prevent their use.
+ */
 public final class Protocols {
     private Protocols() {}
 

@@ -1,4 +1,4 @@
-/** What the controllers of a node share. */
+/** The node access, cluster time and protocol checks that all controllers of a node share. */
 @NullMarked
 package io.arewealive.core.controller;
 

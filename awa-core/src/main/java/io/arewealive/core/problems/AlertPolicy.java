@@ -4,39 +4,51 @@ import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 
 /**
- * How the problems of one code become alerts.
+ * Defines how the problems with one code become alerts.
  *
- * @param source who knows these problems
- * @param hold how long one must last
- * @param mute what reduces one to information
- * @param events which other events may have reported one
+ * @param source which nodes know about such a problem
+ * @param hold how long a problem must last before it raises an alert
+ * @param mute what can reduce a problem to information
+ * @param events the other events that may already have reported a problem
  */
 public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily events) {
 
-    /** Who knows a problem. */
+    /** The nodes that know about a problem. */
     public enum Source {
-        /** All nodes. The view of the Raft leader counts. */
+        /** All nodes know about the problem. The Raft leader's view decides. */
         CLUSTER,
-        /** Only the node that has it, which stores it for the Raft leader. */
+        /** Only the affected node knows about the problem, and stores it for the Raft leader. */
         NODE,
-        /** A node that can store nothing, and therefore notifies its receivers itself. */
+        /** The affected node cannot store anything, and therefore notifies its receivers directly. */
         DIRECT
     }
 
-    /** How long a problem must last; at least {@code awa.notify.hold}, if it has a hold. */
+    /**
+     * How long a problem must last before it raises an alert. Except for {@link #NONE}, the hold time is at least
+     * {@code awa.notify.hold}.
+     */
     public enum Hold {
-        /** The problem is a confirmed fact, which matters however soon it ends. */
+        /** No hold time, because the problem is a confirmed fact that matters however briefly it lasts. */
         NONE(Duration.ZERO),
         SHORT(Duration.ZERO),
-        /** The same if the subject has alarmed by an event of its own and does not flap. Otherwise it may be starting: two minutes more. */
+        /**
+         * Like {@link #SHORT} if the subject has published its own failure event and is not flapping. Otherwise the
+         * subject may just be starting, so the hold time is two minutes longer.
+         */
         ANNOUNCED(Duration.ZERO),
-        /** Longer than the election, the retry or the restart that usually ends such a problem. */
+        /** Longer than the election, retry or restart that usually resolves such a problem. */
         RESTART(Duration.ofMinutes(2)),
-        /** Longer than a deployment, in which the nodes differ. */
+        /** Longer than a deployment, during which the nodes differ. */
         DEPLOYMENT(Duration.ofMinutes(15)),
-        /** The same, and the status shows the problem as information until then, so that no console alarms either. */
+        /**
+         * Like {@link #DEPLOYMENT}, but the status shows the problem as information during the hold time, so that
+         * monitoring systems raise no alarm either.
+         */
         QUIET_DEPLOYMENT(Duration.ofMinutes(15)),
-        /** The problem raises no alert: it is information, a passing state, or the consequence of another one. It keeps an open alert open. */
+        /**
+         * The problem raises no alert, because it is information, a transient state, or the consequence of another
+         * problem. It does keep an open alert from being resolved.
+         */
         NEVER(Duration.ZERO);
 
         private final Duration minimum;
@@ -45,22 +57,27 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
             this.minimum = minimum;
         }
 
-        /** Returns the hold in a cluster with this {@code awa.notify.hold}. */
+        /** Returns the effective hold time for the given value of {@code awa.notify.hold}. */
         public Duration with(Duration notifyHold) {
             return this == NONE || minimum.compareTo(notifyHold) > 0 ? minimum : notifyHold;
         }
     }
 
-    /** What mutes a problem. {@link Mutes} applies this. */
+    /** The conditions that mute a problem. {@link Mutes} evaluates them. */
     public enum Mute {
-        /** The maintenance of the cluster, or of the node that has the problem. */
+        /** Muted by maintenance of the cluster, or of the affected node. */
         NODE,
-        /** The maintenance of the package; for a problem on one of its hosts, also that of the node. */
+        /**
+         * Muted by maintenance of the package. A problem on one of the package's hosts is also muted by maintenance of
+         * that node.
+         */
         PACKAGE,
-        /** A known cause, which the status of the service, machine or check shows. Maintenance is one. */
+        /** Muted by a known cause, such as maintenance, which the status of the service, machine or check shows. */
         CAUSE,
         NEVER,
-        /** Only the maintenance of the whole cluster, because the other nodes take over the work of a single node. */
+        /**
+         * Muted only by maintenance of the whole cluster, because the other nodes take over the work of a single node.
+         */
         CLUSTER
     }
 
@@ -167,7 +184,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
         };
     }
 
-    /** Returns whether only the node that has such a problem knows it, and stores it for the Raft leader. */
+    /** Returns true if only the affected node knows about such a problem, and stores it for the Raft leader. */
     public boolean isOfNode() {
         return source == Source.NODE;
     }
@@ -178,12 +195,18 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 || code == ProblemCode.SERVICE_CRASH_LOOP;
     }
 
-    /** Returns whether a problem explains the others with its key, so that their alert should have its code. */
+    /**
+     * Returns true if a problem with this code explains the other problems with the same alert key, so that their alert
+     * should have this code.
+     */
     public static boolean isCause(ProblemCode code) {
         return code == ProblemCode.POOL_EXHAUSTED;
     }
 
-    /** Returns whether a status with the first code may lack a problem with the second one that still exists. */
+    /**
+     * Returns true if a status that contains the code {@code reported} may omit a problem with the code
+     * {@code missing}, although that problem still exists.
+     */
     public static boolean hides(ProblemCode reported, ProblemCode missing) {
         return switch (reported) {
             case STATUS_INCOMPLETE -> missing != ProblemCode.STATUS_INCOMPLETE;

@@ -5,13 +5,16 @@ import io.arewealive.event.EventType;
 import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.Severity;
 
-/** The things that have events of their own beside those of alerts. Such an event may already have reported a problem, or its end. */
+/**
+ * The kinds of subject that publish their own events in addition to alert events. Such an event may already have
+ * reported a problem or its resolution.
+ */
 public enum EventFamily {
     NODE,
-    /** Only a node of an earlier version publishes alarms for jobs. */
+    /** A job. Only nodes with an earlier version publish alarm events for jobs. */
     JOB,
     PACKAGE,
-    /** Also a machine or a check. */
+    /** A service, a machine or a check. */
     SERVICE,
     ACTION,
     /** The node that has the problem publishes a local event. */
@@ -43,7 +46,10 @@ public enum EventFamily {
         };
     }
 
-    /** Returns whether an event about the subject tells consoles that its alarm with this severity is over, or is replaced. */
+    /**
+     * Returns true if an event about the subject tells monitoring systems that the subject's alarm with the given
+     * severity is resolved or replaced.
+     */
     public boolean reportsEnd(Event event, Severity alarm) {
         return switch (this) {
             case NODE -> event.severity() != alarm;

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Counts a series of failures, each within {@link #GAP} of the previous one: crashes of instances or packages, and repairs. Such failures are
- * over before a console polls, so the series is the problem.
+ * Counts a series of failures, each within {@link #GAP} of the previous one. Used for instance crashes, package crashes
+ * and repairs. Each such failure is over before a monitoring system polls, so the series is reported as the problem.
  *
- * @param count the length of the latest series
- * @param first when it began
- * @param last when its latest failure happened
+ * @param count the number of failures in the latest series
+ * @param first the time of the first failure in the series
+ * @param last the time of the latest failure
  */
 public record FailureSeries(int count, Instant first, Instant last) {
     public static final Duration GAP = Duration.ofMinutes(10);

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * @param windows the subjects of all maintenance windows: nodes, packages and the cluster
  */
 public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
-    /** The subject of the maintenance of the whole cluster. */
+    /** The subject of a cluster-wide maintenance window. */
     public static final String CLUSTER = "cluster";
 
     private static final Duration REBOOT = Duration.ofMinutes(2);
@@ -34,7 +34,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     /** A host that shuts down may stop its services this long before its node. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(10);
 
-    /** Returns the mutes for problems that include the notices of the maintenance windows. */
+    /**
+     * Returns the mutes for the given nodes and problems. The maintenance windows are taken from the
+     * {@code MAINTENANCE} entries among the problems.
+     */
     public static Mutes of(String viewer, List<NodeStatus> nodes, List<Problem> problems) {
         return new Mutes(
                 viewer,
@@ -57,14 +60,14 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
         return of(node.name(), List.of(node), List.of());
     }
 
-    /** Returns whether the problems include the notice of a maintenance window for the whole cluster. */
+    /** Returns true if the problems include the entry for a cluster-wide maintenance window. */
     public static boolean hasClusterWindow(List<Problem> problems) {
         return problems.stream()
                 .anyMatch(each ->
                         each.code() == ProblemCode.MAINTENANCE && each.subject().equals(CLUSTER));
     }
 
-    /** Returns a problem that the viewer observes with the severity that counts. */
+    /** Returns the problem, reduced to information if a maintenance window mutes it. */
     public Problem apply(Problem problem) {
         AlertPolicy policy = AlertPolicy.of(problem.code());
         boolean isMuted = switch (policy.mute()) {
@@ -80,7 +83,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
         return isMuted ? asInformation(problem) : problem;
     }
 
-    /** The same for a problem on a node that its subject does not name, such as that of a package on one of its hosts. */
+    /**
+     * Like {@link #apply(Problem)}, for a problem that occurs on a node that its subject does not name, such as a
+     * package problem on one host.
+     */
     public Problem apply(Problem problem, String node) {
         AlertPolicy.Mute mute = AlertPolicy.of(problem.code()).mute();
         boolean isMuted = nodes.contains(node) && mute != AlertPolicy.Mute.NEVER && mute != AlertPolicy.Mute.CLUSTER;
@@ -103,7 +109,7 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
      */
     public static Optional<String> startupGrace(TargetFacts facts, Instant lastHealthy, Instant now) {
         if (facts.failingSince().isPresent()) {
-            return Optional.empty(); // its alert may be open
+            return Optional.empty(); // the failure's alert may already be open
         }
         for (HostNode node : facts.isLocal() ? facts.probers() : facts.hostNodes()) {
             Duration uptime = Duration.ofSeconds(node.status().uptimeSeconds().orElse(0));
@@ -118,7 +124,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
         return Optional.empty();
     }
 
-    /** A host counts as down if all its nodes are, unless it still answers long after a node was stopped. */
+    /**
+     * Returns the cause if the target's host is down. A host counts as down if all its nodes are down, unless the host
+     * still responds long after a node was stopped.
+     */
     private static Optional<String> hostOutage(TargetFacts facts, Instant now) {
         List<HostNode> nodes = facts.hostNodes();
         if (nodes.isEmpty()
@@ -131,7 +140,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
         return isOnlyAwaStopped ? Optional.empty() : nodeOutage(nodes.get(0).status(), facts);
     }
 
-    /** A local service is down with its node. The unknown state of a remote service is excused only by planned work. */
+    /**
+     * Returns the cause if all nodes that can probe the target are unavailable. A local service is down together with
+     * its node. For a remote service, only maintenance of the probing nodes excuses the unknown state.
+     */
     private static Optional<String> proberOutage(TargetFacts facts, Instant now) {
         for (HostNode prober : facts.probers()) {
             boolean isInMaintenance = prober.status().maintenance().isPresent();
@@ -149,7 +161,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
                 : nodeOutage(facts.probers().get(0).status(), facts);
     }
 
-    /** The loss of a node does not explain an earlier failure, whose alert would otherwise be cleared without a recovery. */
+    /**
+     * Returns the cause if the node is in maintenance or down. The loss of a node does not explain an earlier failure,
+     * because that failure's alert would otherwise be resolved without a recovery.
+     */
     private static Optional<String> nodeOutage(NodeStatus node, TargetFacts facts) {
         if (node.maintenance().isPresent()) {
             return Optional.of(node.name() + " is in maintenance");

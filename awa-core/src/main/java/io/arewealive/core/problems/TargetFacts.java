@@ -7,16 +7,17 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the fleet knows about a failing service, machine or check. {@link Mutes#causeOf} decides whether these facts explain the failure.
+ * The facts that the fleet knows about a failing service, machine or check, called the target. {@link Mutes#causeOf}
+ * decides whether these facts explain the failure.
  *
- * @param plannedDowntime why the target need not run now, such as maintenance or a requested stop
+ * @param plannedDowntime why the target does not have to run now, such as maintenance or a requested stop
  * @param acknowledgement who has acknowledged this failure
- * @param dependency the machine, check or service that it depends on, if that is down
- * @param hostNodes the nodes on its host; for a check, its own node
- * @param probers the nodes that can probe it; empty for a check
- * @param isLocal whether its address is a loopback address, so that it runs on the host of its prober
- * @param failingSince when its current failure began, unless that failure was muted
- * @param hostAnswers whether an online node gets any answer from its host; expensive
+ * @param dependency a machine, check or service that the target depends on and that is down
+ * @param hostNodes the nodes on the target's host; for a check, the node that runs the check
+ * @param probers the nodes that can probe the target; empty for a check
+ * @param isLocal true if the target has a loopback address, and therefore runs on the host of its prober
+ * @param failingSince when the current failure began; empty if that failure was muted
+ * @param hostAnswers tests whether an online node gets any response from the target's host; expensive
  */
 public record TargetFacts(
         Optional<String> plannedDowntime,
@@ -31,7 +32,7 @@ public record TargetFacts(
     /**
      * A node whose state may explain the failure.
      *
-     * @param hasNotReturned whether it counts as offline because it was stopped long ago
+     * @param hasNotReturned true if the node counts as offline because it was stopped long ago
      */
     public record HostNode(NodeStatus status, boolean hasNotReturned) {}
 }

@@ -7,7 +7,7 @@ import io.arewealive.status.Severity;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Tells from a status why writes do not complete although there is a quorum. */
+/** Determines from a status why writes do not complete although there is a quorum. */
 public final class WriteFailures {
 
     private WriteFailures() {}

@@ -1,3 +1,6 @@
-/** What all producers of problems share: the policy of each code, muting, and the counting of repeated failures. */
+/**
+ * Shared by all code that reports problems: the alert policy of each problem code, muting, and the counting of repeated
+ * failures.
+ */
 @org.jspecify.annotations.NullMarked
 package io.arewealive.core.problems;

@@ -5,8 +5,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Gives the results of {@link Instant#toString} and {@link Instant#parse}. Usual times bypass their general formatter, which takes longer than
- * all the rest of a record.
+ * Fast equivalents of {@link Instant#toString} and {@link Instant#parse}. Common timestamps bypass the JDK's general
+ * formatter, which takes longer than all the rest of a record.
  */
 final class IsoTimes {
 

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The records of one type in their stored form. Immutable.
+ * The unparsed records of one type. Immutable.
  *
  * @param <T> the content of a record
- * @param entries by key
+ * @param entries the store entries, by key
  */
 public record RawRecords<T>(RecordType<T> type, PersistentMap<KvEntry> entries) {
 

@@ -21,7 +21,7 @@ public final class RecordBuilder {
 
     static final String MAINTENANCE = "rest";
 
-    /** Looked up once, because that takes longer than writing most records. */
+    /** The JSON provider. It is cached, because looking it up takes longer than writing most records. */
     static final JsonProvider JSON = JsonProvider.provider();
 
     private final JsonObjectBuilder json = JSON.createObjectBuilder();
@@ -32,19 +32,19 @@ public final class RecordBuilder {
         return json.build();
     }
 
-    /** Adds a text. */
+    /** Adds a string. */
     public RecordBuilder put(String name, String value) {
         json.add(name, value);
         return this;
     }
 
-    /** Adds a text, if there is one. */
+    /** Adds a string, if present. */
     public RecordBuilder put(String name, Optional<String> value) {
         value.ifPresent(text -> json.add(name, text));
         return this;
     }
 
-    /** Adds a list of texts. */
+    /** Adds a list of strings. */
     public RecordBuilder put(String name, List<String> values) {
         json.add(name, JSON.createArrayBuilder(values));
         return this;
@@ -68,7 +68,7 @@ public final class RecordBuilder {
         return this;
     }
 
-    /** Adds a flag that is missing if it is false. */
+    /** Adds a flag, unless it is false. */
     public RecordBuilder putIfSet(String name, boolean value) {
         if (value) {
             json.add(name, true);
@@ -76,12 +76,12 @@ public final class RecordBuilder {
         return this;
     }
 
-    /** Adds a text that is missing if it is empty. */
+    /** Adds a string, unless it is empty. */
     public RecordBuilder putIfSet(String name, String value) {
         return value.isEmpty() ? this : put(name, value);
     }
 
-    /** Adds a list of texts, unless it is empty. */
+    /** Adds a list of strings, unless it is empty. */
     public RecordBuilder putIfSet(String name, List<String> values) {
         return values.isEmpty() ? this : put(name, values);
     }
@@ -101,7 +101,7 @@ public final class RecordBuilder {
         return put(name, Units.format(value));
     }
 
-    /** Adds a constant as its lower-case word. */
+    /** Adds an enum constant in lowercase. */
     public RecordBuilder put(String name, Enum<?> value) {
         return put(name, Words.of(value));
     }

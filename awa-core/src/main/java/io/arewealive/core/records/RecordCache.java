@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Follows the replicated records by the changes of the store. They are read once and then updated with every change. The cache is complete
- * once it has reached the revision that the store had when they had been read. Not thread-safe.
+ * A cache of the replicated records. The records are read once, and then updated with every change of the store. The
+ * cache is complete once it has applied all changes up to the store's revision at the end of that initial read. Not
+ * thread-safe.
  */
 public final class RecordCache {
 
@@ -96,7 +97,7 @@ public final class RecordCache {
         if (!changes.isEmpty()
                 || last.filter(each -> each.isComplete() == isComplete()).isEmpty()) {
             entries = entries.with(changes.keySet(), key -> changes.getOrDefault(key, Optional.empty()));
-            changes = new HashMap<>(); // a cleared one would keep its largest size
+            changes = new HashMap<>(); // clear() would keep the map's largest capacity
             last = Optional.of(new RecordSnapshot(
                     isComplete(),
                     entries,

@@ -33,7 +33,7 @@ public final class RecordFields {
         this.json = json;
     }
 
-    /** Returns the name in the key of the record; empty for a message. */
+    /** Returns the record name from the key; an empty string for a message. */
     public String name() {
         return name;
     }
@@ -48,22 +48,22 @@ public final class RecordFields {
         return json.containsKey(name);
     }
 
-    /** Returns a text. */
+    /** Returns a string. */
     public String text(String name) {
         return value(name, JsonString.class).getString();
     }
 
-    /** Returns a text, or the default if it is missing. */
+    /** Returns a string, or the default if it is missing. */
     public String text(String name, String defaultValue) {
         return json.getString(name, defaultValue);
     }
 
-    /** Returns a text, if it exists. */
+    /** Returns a string, if it exists. */
     public Optional<String> findText(String name) {
         return Optional.ofNullable(json.getString(name, null));
     }
 
-    /** Returns a list of texts; empty if it is missing. */
+    /** Returns a list of strings; empty if it is missing. */
     public List<String> texts(String name) {
         return elements(name, JsonString.class).map(JsonString::getString).toList();
     }
@@ -122,7 +122,7 @@ public final class RecordFields {
         return has(name) ? duration(name) : defaultValue;
     }
 
-    /** Returns a constant that is stored as its lower-case word. */
+    /** Returns an enum constant that is stored in lowercase. */
     public <E extends Enum<E>> E word(String name, Class<E> type) {
         return Words.parse(type, "the " + name, text(name));
     }

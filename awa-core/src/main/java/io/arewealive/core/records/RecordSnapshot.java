@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * All replicated records at one moment. Immutable and thread-safe. Records are read when they are first needed, and those
- * that have not changed are taken from the previous snapshot.
+ * All replicated records at one moment. Records are parsed on first use, and unchanged records are reused from the
+ * previous snapshot. Immutable and thread-safe.
  */
 public final class RecordSnapshot {
 
@@ -22,12 +22,15 @@ public final class RecordSnapshot {
     private final PersistentMap<KvEntry> entries;
     private final PersistentMap<Replaced> replaced;
 
-    /** What has been computed from earlier snapshots and from this one, by record type or class. */
+    /**
+     * The values that were computed from earlier snapshots, by record type or class. This snapshot's own values are in
+     * {@link #computed}.
+     */
     private final Map<Object, Object> known;
 
     private final Map<Object, Object> computed = new ConcurrentHashMap<>();
 
-    /** The records of one type, and the entries from which they were read. */
+    /** The parsed records of one type, and the entries from which they were parsed. */
     private record Parsed<T>(RawRecords<T> raw, PersistentMap<StoredRecord<T>> records) {}
 
     /**
@@ -42,8 +45,8 @@ public final class RecordSnapshot {
      * Creates a snapshot.
      *
      * @param entries all entries below {@code awa/}
-     * @param replaced the former entries, by key
-     * @param known what has been computed from earlier snapshots
+     * @param replaced the previous entries of leadership keys, by key
+     * @param known the values that were computed from earlier snapshots
      */
     RecordSnapshot(
             boolean isComplete,
@@ -56,7 +59,7 @@ public final class RecordSnapshot {
         this.known = known;
     }
 
-    /** Creates a snapshot of a store that does not change meanwhile. */
+    /** Creates a snapshot of a store that does not change while it is read. */
     public static RecordSnapshot of(KvView view) {
         var cache = new RecordCache();
         long now = view.totals().revision();
@@ -64,7 +67,10 @@ public final class RecordSnapshot {
         return cache.snapshot();
     }
 
-    /** Returns whether it contains all records as they were at one revision. Otherwise the store was changing while it was read. */
+    /**
+     * Returns true if this snapshot contains all records as they were at one revision; false if the store was changing
+     * while it was read.
+     */
     public boolean isComplete() {
         return isComplete;
     }
@@ -82,7 +88,7 @@ public final class RecordSnapshot {
     @SuppressWarnings("unchecked") // each key is used with one type of result
     private <V> V once(Object key, Function<Optional<V>, V> compute) {
         Object found = computed.get(key);
-        if (found == null) { // computed outside of any lock: other threads may read other records meanwhile
+        if (found == null) { // compute without a lock, so that other threads can read other records
             computed.putIfAbsent(key, compute.apply(Optional.ofNullable((V) known.get(key))));
             found = Objects.requireNonNull(computed.get(key));
         }
@@ -94,7 +100,10 @@ public final class RecordSnapshot {
         return new Parsed<>(raw, previous.records().with(raw.changedSince(previous.raw()), raw::read));
     }
 
-    /** Returns the records of a type for a reader that does not need each version of each one. */
+    /**
+     * Returns the records of a type without parsing them, for a reader that does not need every version of every
+     * record.
+     */
     public <T> RawRecords<T> raw(RecordType<T> type) {
         return new RawRecords<>(type, entries.withPrefix(type.prefix()));
     }
@@ -126,30 +135,34 @@ public final class RecordSnapshot {
         return !entries.withPrefix(type.prefix()).isEmpty();
     }
 
-    /** Returns the former records of the holders of leaderships, by key, if this node observed the change. Only the most recent ones are available. */
+    /**
+     * Returns the records of previous leadership holders, by key. Contains only the most recent changes that this node
+     * has observed.
+     */
     public PersistentMap<Replaced> previousHolders() {
         return replaced;
     }
 
     /**
-     * Returns an object that is computed from this snapshot alone. It is computed once and must be immutable.
+     * Returns a value that is computed from this snapshot alone. The value is cached and must be immutable.
      *
-     * @param type identifies the object
+     * @param type the cache key of the value
      */
     public <V> V derived(Class<V> type, Function<RecordSnapshot, V> compute) {
         return once(type, previous -> compute.apply(this));
     }
 
     /**
-     * Returns such an object that is cheaper to update than to compute. It must not refer to a snapshot.
+     * Like {@link #derived}, for a value that is cheaper to update than to compute from scratch. The value must not
+     * refer to a snapshot.
      *
-     * @param update receives the object of an earlier snapshot, if there is one
+     * @param update receives the value from an earlier snapshot, if there is one
      */
     public <V> V updated(Class<V> type, Function<Optional<V>, V> update) {
         return once(type, update);
     }
 
-    /** Returns what has been computed, for the next snapshot. */
+    /** Returns all values that have been computed so far, to be passed to the next snapshot. */
     Map<Object, Object> known() {
         Map<Object, Object> all = new HashMap<>(known);
         all.putAll(computed);

@@ -27,7 +27,8 @@ public final class RecordType<T> {
     /**
      * Defines a type whose records are stored in {@code awa/DIRECTORY/NAME}.
      *
-     * @param directory with the final slash. A single record has none, and the empty name
+     * @param directory the directory, with a trailing slash. A type with a single record omits the slash, and uses the
+     *     empty record name
      * @param writer adds the fields of a record
      * @param reader creates a record from its fields
      */
@@ -41,12 +42,14 @@ public final class RecordType<T> {
         return new RecordType<>(prefix, "/" + file, format);
     }
 
-    /** Returns the type of those records whose names begin with this directory; their names are without it. */
+    /**
+     * Returns a type for the records in a subdirectory of this type. Its record names do not include the subdirectory.
+     */
     public RecordType<T> below(String directory) {
         return new RecordType<>(prefix + directory, suffix, format);
     }
 
-    /** Returns the common beginning of all keys. */
+    /** Returns the common prefix of all keys. */
     public String prefix() {
         return prefix;
     }
@@ -73,7 +76,10 @@ public final class RecordType<T> {
         return new KvWrite.UnsetAtRevision(key(name), revision);
     }
 
-    /** Returns a write that is applied only if the record still has this revision; 0 if it must not exist. */
+    /**
+     * Returns a write that is applied only if the record still has this revision. Revision 0 requires that the record
+     * does not exist.
+     */
     public KvWrite writeAt(long revision, String name, T record) {
         return new KvWrite.SetAtRevision(key(name), revision, write(record), 0);
     }

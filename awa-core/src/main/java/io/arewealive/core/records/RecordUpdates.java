@@ -13,8 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Writes changes that are based on the current records. If another client has changed one of them in the meantime, the change is computed
- * again, so that nobody has to repeat an operation only because others write at the same time. Thread-safe.
+ * Writes changes that are based on the current records, with optimistic concurrency control. If another client has
+ * changed one of the records in the meantime, the change is recomputed, so that callers do not have to retry because of
+ * concurrent writes. Thread-safe.
  */
 public final class RecordUpdates {
 
@@ -24,7 +25,11 @@ public final class RecordUpdates {
     private final ReplicatedRecords records;
     private final Function<Command, Outcome> write;
 
-    /** @param write writes on behalf of one author, and waits for the outcome */
+    /**
+     * Creates an instance.
+     *
+     * @param write submits a command on behalf of one author, and waits for the outcome
+     */
     public RecordUpdates(ReplicatedRecords records, Function<Command, Outcome> write) {
         this.records = records;
         this.write = write;
@@ -33,8 +38,8 @@ public final class RecordUpdates {
     /**
      * A change of records.
      *
-     * @param writes what to write, on condition that the records on which it is based have not changed
-     * @param events the events to publish with it
+     * @param writes the writes, which are conditional on the records on which they are based
+     * @param events the events to publish together with the writes
      */
     public record Change(List<KvWrite> writes, List<ClusterEventDraft> events) {
 
@@ -78,17 +83,21 @@ public final class RecordUpdates {
     }
 
     /**
-     * A change, and what it results in.
+     * A change, together with the result for the caller.
      *
-     * @param result the result if the change is written
+     * @param result the result to return if the change is written
      */
     public record Computed<T>(T result, Change change) {}
 
-    /** The result of the last computation, and the outcome of the last write; empty if there was nothing to write. */
+    /**
+     * The result of the last computation, and the outcome of the last write. The outcome is empty if there was nothing
+     * to write.
+     */
     private record Applied<T>(T result, Optional<Outcome> outcome) {}
 
     /**
-     * Applies a change in one transaction; one that exceeds the limit of a transaction is written in several, and computed again after each.
+     * Applies a change in one transaction. A change that exceeds the transaction limit is written in several
+     * transactions, and is recomputed after each.
      *
      * @param change computes the remaining change from the current records
      * @return the outcome of the last write; empty if there was nothing to write
@@ -100,7 +109,7 @@ public final class RecordUpdates {
     /**
      * Applies a change like {@link #apply}, and returns its result.
      *
-     * @throws RejectedException if it was not written
+     * @throws RejectedException if the change was not written
      */
     public <T> T compute(Function<RecordSnapshot, Computed<T>> change) {
         Applied<T> applied = run(change);

@@ -21,13 +21,16 @@ public final class RejectedException extends RuntimeException {
         this(Advice.of(beginning, remedy));
     }
 
-    /** Creates an exception. {@link #getMessage} names the remedies as commands. */
+    /**
+     * Creates an exception whose message depends on the wording. {@link #getMessage} words the remedies as launcher
+     * commands.
+     */
     public RejectedException(Advice message) {
         super(message.in(Wording.COMMANDS));
         this.message = message;
     }
 
-    /** Returns the message for the users of a node. */
+    /** Returns the message in the given wording. */
     public String describe(Wording wording) {
         return message.in(wording);
     }

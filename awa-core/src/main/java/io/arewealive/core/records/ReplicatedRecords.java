@@ -23,7 +23,7 @@ public final class ReplicatedRecords {
     private final KeyHistory history;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    // guarded by this
+    // The following fields are guarded by this.
     private final RecordCache cache = new RecordCache();
     private @Nullable KvView cached;
     private long restores;
@@ -31,7 +31,8 @@ public final class ReplicatedRecords {
     /**
      * Creates an instance, which reads the store when it is first used.
      *
-     * @param store returns the published store; another one after its content was replaced as a whole
+     * @param store returns the published store, which is a different instance after the store's content has been
+     *     replaced as a whole
      * @param history the recent changes of keys
      */
     public ReplicatedRecords(Supplier<KvView> store, KeyHistory history) {
@@ -39,13 +40,18 @@ public final class ReplicatedRecords {
         this.history = history;
     }
 
-    /** Adds a callback for changes other than those of locks. Called on the thread of the event loop; must return immediately. */
+    /**
+     * Adds a callback for record changes, except for lock changes. The callback runs on the event loop thread and must
+     * return immediately.
+     */
     public void addListener(Runnable listener) {
         listeners.add(listener);
         history.setOwnKeyListener(() -> listeners.forEach(Runnable::run));
     }
 
-    /** Sets such a callback for the transactions that change locks or their queues. */
+    /**
+     * Sets the callback for transactions that change locks or their queues. The rules of {@link #addListener} apply.
+     */
     public void setLockListener(Consumer<List<KvChange>> listener) {
         history.setLockListener(listener);
     }
@@ -53,7 +59,8 @@ public final class ReplicatedRecords {
     /** Returns the current records; the same object as before if none has changed. Never waits for the network or for a disk. */
     public synchronized RecordSnapshot snapshot() {
         KvView now = store.get();
-        // A new store is published before the history is reset, so the cache may have changes of the former one.
+        // Also reread after a restore. A new store is published before the history is reset, so the cache may have
+        // applied changes of the previous store.
         if (now != cached || !readChanges() || restores != history.restores()) {
             restores = history.restores();
             read(now);
@@ -65,7 +72,8 @@ public final class ReplicatedRecords {
     /** Returns the changes of a key that this node still knows, oldest first. */
     public List<KvChange> recentChanges(String key) {
         try {
-            // The loop publishes the store just before it adds the changes of that step to the history.
+            // Wait for the history to catch up, because the event loop publishes the store just before it adds that
+            // step's changes to the history.
             history.since("", store.get().totals().revision() - 1, 1, HISTORY_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -77,7 +85,7 @@ public final class ReplicatedRecords {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);
         long upTo =
-                Math.max(view.totals().revision(), history.floor()); // it may lack changes that the history has dropped
+                Math.max(view.totals().revision(), history.floor()); // may lack changes that the history dropped
         cache.begin(entries, from, upTo);
     }
 

@@ -1,6 +1,9 @@
 package io.arewealive.core.remedy;
 
-/** A text that names remedies, from code that does not know the wording of its node. */
+/**
+ * A message that contains remedies, and whose wording is chosen later. Used by code that does not know its node's
+ * {@link Wording}.
+ */
 @FunctionalInterface
 public interface Advice {
 

@@ -5,7 +5,7 @@ import static io.arewealive.core.remedy.Remedy.write;
 
 import java.util.Locale;
 
-/** The operations on a running cluster that messages advise. */
+/** Creates the remedies that are operations on a running cluster. */
 public final class Remedies {
 
     private Remedies() {}
@@ -225,7 +225,10 @@ public final class Remedies {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    /** Operators paste commands into a shell, and any client may have chosen a key or a value. */
+    /**
+     * Quotes a word for the shell if necessary. Operators paste these commands into a shell, and any client may have
+     * chosen the key or value.
+     */
     private static String shellWord(String text) {
         return text.matches("[\\w./:@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -3,12 +3,12 @@ package io.arewealive.core.remedy;
 import io.arewealive.status.RemedyStyle;
 
 /**
- * An operation that a message advises, in each {@link RemedyStyle}. {@link Remedies} and {@link StartRemedies} create them, and a
- * {@link Wording} puts them into a message.
+ * An operation that a message recommends, worded in each {@link RemedyStyle}. {@link Remedies} and
+ * {@link StartRemedies} create remedies, and a {@link Wording} chooses the text for a message.
  *
- * @param inApplication what the administrator of an application can do, who cannot call its methods
- * @param endpoint the request with which a Spring Boot application offers the operation; empty if there is none
- * @param needsQuorum whether the operation is a write
+ * @param inApplication the text for an application's administrator, who cannot call Java methods
+ * @param endpoint the HTTP request that performs the operation in a Spring Boot application; empty if there is none
+ * @param needsQuorum true if the operation is a write
  */
 public record Remedy(
         String command,
@@ -19,28 +19,31 @@ public record Remedy(
         String endpoint,
         boolean needsQuorum) {
 
-    /** An operation that reads the state of a running node. */
+    /** Creates a remedy that reads the state of a running node. */
     static Remedy read(String command, String javaCall) {
         return new Remedy(command, command, javaCall, javaCall, command, "", false);
     }
 
-    /** An operation that changes the state of the cluster. */
+    /** Creates a remedy that changes the state of the cluster. */
     static Remedy write(String command, String javaCall) {
         return new Remedy(command, command, javaCall, javaCall, command, "", true);
     }
 
-    /** A way to start a node. The properties of Spring are settings, which every application can have. */
+    /**
+     * Creates a remedy that describes how to start a node. The Spring text also serves as the administrator's text,
+     * because it names settings, which every application can use.
+     */
     static Remedy start(String command, String serviceCommand, String javaCall, String springProperties) {
         return new Remedy(command, serviceCommand, javaCall, springProperties, springProperties, "", false);
     }
 
-    /** Returns this remedy with the path at which the endpoint of a Spring Boot application offers it. */
+    /** Returns a copy with the path of the operation in the Spring Boot Actuator endpoint. */
     Remedy withEndpoint(String path) {
         String request = (needsQuorum ? "POST " : "") + "/actuator/awa" + path;
         return new Remedy(command, serviceCommand, javaCall, springProperties, inApplication, request, needsQuorum);
     }
 
-    /** Returns this remedy as the beginning of a sentence. */
+    /** Returns a copy whose texts start with a capital letter, for the beginning of a sentence. */
     Remedy capitalized() {
         return new Remedy(
                 capitalized(command),
@@ -66,7 +69,7 @@ public record Remedy(
         };
     }
 
-    /** Returns the text for the reader of a console. */
+    /** Returns the text for an administrator, who reads it in the status or in a monitoring system. */
     String forAdministrator(RemedyStyle style) {
         return switch (style) {
             case COMMANDS, SERVICE_COMMANDS -> in(style);

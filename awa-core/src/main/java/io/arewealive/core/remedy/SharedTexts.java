@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adapts the refusals that are part of the replicated state, or that another node sends. They name commands of the launcher, and keep these words
- * because earlier versions store and expect them. No other message is rewritten; a new text of this kind names no command.
+ * Rewords the remedies in refusals that are part of the replicated state, or that another node sends. These texts name
+ * launcher commands, and cannot be changed at their source, because earlier versions store and expect them. No other
+ * message is rewritten, and a new text of this kind must not name a command.
  */
 public final class SharedTexts {
 
@@ -19,7 +20,7 @@ public final class SharedTexts {
         }
     }
 
-    /** No text has more than one of these. */
+    /** The rewrite rules. At most one rule matches any text. */
     private static final List<Rule> RULES = List.of(
             new Rule("awa node add (\\S+) HOST PORT", found -> Remedies.addNode(found.group(1))),
             new Rule(

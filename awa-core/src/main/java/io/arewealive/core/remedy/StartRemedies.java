@@ -2,14 +2,17 @@ package io.arewealive.core.remedy;
 
 import static io.arewealive.core.remedy.Remedy.start;
 
-/** The ways to start a node that messages advise. Each is a part of a sentence, because the styles differ in more than a command. */
+/**
+ * Creates the remedies that describe how to start a node. Each remedy is a whole clause, because the styles differ in
+ * more than the command.
+ */
 public final class StartRemedies {
     private static final String JOIN = "the command that awa join-token create prints on a running server";
     private static final String REPLACE = JOIN + ", with --replace";
 
     private StartRemedies() {}
 
-    /** For a node that does not know how to find its cluster. */
+    /** Returns the remedy for a node that has no configured way to find its cluster. */
     public static Remedy chooseStartMode() {
         String options =
                 "set awa.first=true (--first) on the first node of a new cluster, or awa.join=HOST:PORT (--join) to join one";
@@ -23,7 +26,7 @@ public final class StartRemedies {
                         + " awa.first=true" + caveat);
     }
 
-    /** For the only node of a cluster, which listens on loopback. */
+    /** Returns how to add nodes to a single-node cluster that listens on loopback. */
     public static Remedy addLocalNodes(String address) {
         String otherHosts = "; for other hosts it needs the cluster's keys (%s) and an address in awa.bind";
         String start = "start two more nodes on this host with: ";
@@ -36,7 +39,7 @@ public final class StartRemedies {
                 start + "awa.join=" + address + otherHosts.formatted(keys));
     }
 
-    /** For the only node of a cluster, which other hosts can reach. */
+    /** Returns how to add nodes to a single-node cluster that other hosts can reach. */
     public static Remedy addNodes(String address) {
         String start = "start two more nodes, each on its own host, with";
         return start(
@@ -46,7 +49,7 @@ public final class StartRemedies {
                 start + ": awa.join=" + address);
     }
 
-    /** How a witness is started. */
+    /** Returns how to start a witness. */
     public static Remedy witness(String address) {
         return start(
                 "awa server --witness --join " + address,
@@ -55,13 +58,13 @@ public final class StartRemedies {
                 "awa.node.witness=true and awa.join=" + address);
     }
 
-    /** For servers that have formed a second cluster by mistake. */
+    /** Returns the remedy for servers that have formed a second cluster by mistake. */
     public static Remedy joinWithoutData() {
         String start = "start them with empty data directories and ";
         return start(start + "--join", "run on their hosts " + JOIN, start + "join(…)", start + "awa.join");
     }
 
-    /** The option with which a new node takes the place of an offline one. */
+    /** Returns the option with which a new node replaces an offline node. */
     public static Remedy replaceOption() {
         return start(
                 "--replace (awa.node.replace=true)",
@@ -70,7 +73,7 @@ public final class StartRemedies {
                 "awa.node.replace=true");
     }
 
-    /** For a node whose data directory must not be used again. */
+    /** Returns the remedy for a node whose data directory must not be used again. */
     public static Remedy replace(String name) {
         String start = "start it with an empty data directory, ";
         return start(
@@ -80,7 +83,7 @@ public final class StartRemedies {
                 start + "awa.node.name=" + name + " and awa.node.replace=true");
     }
 
-    /** For a node whose damaged data directory has been moved away. */
+    /** Returns the remedy for a node whose damaged data directory has been moved away. */
     public static Remedy replaceDamaged() {
         return start(
                 "start this server with --name NAME --join HOST:PORT --replace",
@@ -89,7 +92,7 @@ public final class StartRemedies {
                 "start this instance with the same awa.node.name, awa.join and awa.node.replace=true");
     }
 
-    /** For a first node that has lost its data. */
+    /** Returns the remedy for a first node that has lost its data. */
     public static Remedy replaceAt(String address) {
         String start = "start it once with ";
         String settings = "awa.node.replace=true, awa.join=" + address;
@@ -100,13 +103,19 @@ public final class StartRemedies {
                 start + settings);
     }
 
-    /** What follows the advice to copy the cluster's keys; applications have no command for it, but may keep them in their database. */
+    /**
+     * Returns the note that follows the advice to copy the cluster's keys. Applications have no command for copying,
+     * but can keep the keys in their database.
+     */
     public static Remedy copyKeysNote() {
         String database = " (or set awa.discovery.keys=database instead, if the other instances have that setting)";
         return start(" (awa init --from)", " (awa init --from)", database, database);
     }
 
-    /** What follows the option -Xmx; applications set it as they set other options of their JVM. */
+    /**
+     * Returns the note that says where to set the option -Xmx. The note is empty for applications, which set -Xmx like
+     * any other JVM option.
+     */
     public static Remedy heapNote() {
         return start(
                 "; for awa server in AWA_JAVA_OPTS",

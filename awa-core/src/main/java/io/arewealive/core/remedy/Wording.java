@@ -3,10 +3,11 @@ package io.arewealive.core.remedy;
 import io.arewealive.status.RemedyStyle;
 
 /**
- * Names remedies for the users of one node, in its present state. Texts that must be the same on all nodes do not use it; see
- * {@link SharedTexts}.
+ * Chooses the text of remedies for the users of one node, based on the node's style and current state. Texts that must
+ * be identical on all nodes do not use a wording; see {@link SharedTexts}.
  *
- * @param isForAdministrator whether the text is shown in a console, as opposed to being returned to the caller of a method
+ * @param isForAdministrator true if the text is shown in the status or in a monitoring system; false if it is returned
+ *     to the caller of a method
  */
 public record Wording(RemedyStyle style, boolean hasQuorum, boolean isForAdministrator) {
 
@@ -23,7 +24,10 @@ public record Wording(RemedyStyle style, boolean hasQuorum, boolean isForAdminis
         return new Wording(style, true, false);
     }
 
-    /** Returns the text of a remedy. A write that cannot succeed now is marked as such. */
+    /**
+     * Returns the text of a remedy. If the remedy is a write and there is no quorum, the text says that it requires
+     * one.
+     */
     public String name(Remedy remedy) {
         return (isForAdministrator ? remedy.forAdministrator(style) : remedy.in(style))
                 + (remedy.needsQuorum() && !hasQuorum ? " (once there is a quorum)" : "");

@@ -19,10 +19,10 @@ import java.util.Properties;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * A mail server, and the login at it.
+ * A mail server and its credentials.
  *
- * @param user empty if no login is required
- * @param timeout the time limit for each response
+ * @param user the user name; empty if no login is required
+ * @param timeout the timeout for each response
  */
 record MailServer(Session session, String user, String password, Duration timeout) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -49,13 +49,13 @@ record MailServer(Session session, String user, String password, Duration timeou
         properties.setProperty("mail.smtp.auth", Boolean.toString(!user.isEmpty()));
         properties.setProperty("mail.smtp.ssl.enable", Boolean.toString(isTls));
         properties.setProperty("mail.smtp.ssl.checkserveridentity", "true");
-        // never send a password in clear text, whatever the server offers
+        // Require STARTTLS for a login, so that the password is never sent in clear text, whatever the server offers.
         boolean usesStartTls =
                 !isTls && (settings.find("starttls").map(Boolean::parseBoolean).orElse(false) || !user.isEmpty());
         properties.setProperty("mail.smtp.starttls.enable", Boolean.toString(usesStartTls));
         properties.setProperty("mail.smtp.starttls.required", Boolean.toString(usesStartTls));
         properties.setProperty("mail.smtp.connectiontimeout", Long.toString(timeout.toMillis()));
-        // a rejected recipient does not prevent the delivery to others
+        // Deliver to the other recipients even if one is rejected.
         properties.setProperty("mail.smtp.sendpartial", "true");
         properties.setProperty("mail.smtp.timeout", Long.toString(timeout.toMillis()));
         settings.find("trust")

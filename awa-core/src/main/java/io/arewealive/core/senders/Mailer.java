@@ -34,7 +34,7 @@ public final class Mailer {
     private final Address from;
     private final List<Address> to;
 
-    /** The last email if only some recipients have received it. */
+    /** The state of the last email, if only some recipients have received it. */
     private Optional<PartialDelivery> partial = Optional.empty();
 
     /**
@@ -76,7 +76,10 @@ public final class Mailer {
         return server.timeout();
     }
 
-    /** Sends an email. If it is the previous one again, only the recipients get it that may still accept it. */
+    /**
+     * Sends an email, and returns the rejected recipients, if any. A retry of a partly delivered email goes only to the
+     * recipients that were rejected temporarily.
+     */
     public Optional<Rejection> send(Mail mail) throws MessagingException {
         return send(mail, to);
     }
@@ -129,7 +132,9 @@ public final class Mailer {
         return Optional.of(new Rejection("the mail server rejected " + all, left.isEmpty()));
     }
 
-    /** Returns the refusals of single recipients. */
+    /**
+     * Sends the email, and returns the rejections of individual recipients. Throws an exception for any other failure.
+     */
     private List<SMTPAddressFailedException> transfer(Mail mail, List<Address> recipients) throws MessagingException {
         try {
             if (!recipients.isEmpty()) {
@@ -140,10 +145,11 @@ public final class Mailer {
             List<SMTPAddressFailedException> refused = chain(e).filter(SMTPAddressFailedException.class::isInstance)
                     .map(SMTPAddressFailedException.class::cast)
                     .toList();
-            // The server may refuse one recipient, and then the message for all others.
+            // Check that all other recipients have received the email. The server may reject one recipient, and then
+            // reject the message for all others.
             int accepted = e.getValidSentAddresses() == null ? 0 : e.getValidSentAddresses().length;
             if (refused.isEmpty() || accepted + refused.size() < recipients.size()) {
-                // The message of the exception itself is only "Invalid Addresses".
+                // Include the chained messages, because the exception's own message is only "Invalid Addresses".
                 throw new MessagingException(
                         chain(e).map(Mailer::messageOf).distinct().collect(Collectors.joining(": ")), e);
             }

@@ -41,7 +41,8 @@ final class SmtpConnection extends SMTPTransport {
         try {
             super.close();
         } catch (MessagingException e) {
-            // The socket is closed anyway. Reporting a failed QUIT would repeat a mail that the server has accepted.
+            // Ignore a failed QUIT. The socket is closed anyway, and reporting the failure would resend an email that
+            // the server has accepted.
         }
     }
 }

@@ -16,13 +16,20 @@ public final class Webhook {
     private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
     private static final int MAX_RESPONSE_BYTES = 4_096;
     private static final int MAX_SHOWN = 200;
-    /** Shorter than the time for which cleared alerts are kept. */
+    /**
+     * The longest {@code Retry-After} delay that is honored. It is shorter than the time for which resolved alerts are
+     * kept for delivery.
+     */
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(10);
 
     private final WebhookAccess access;
     private final UnaryOperator<String> masking;
 
-    /** @param masking hides further secrets in an error response */
+    /**
+     * Creates a webhook.
+     *
+     * @param masking masks additional secrets in an error response
+     */
     public Webhook(WebhookAccess access, UnaryOperator<String> masking) {
         this.access = access;
         this.masking = masking;
@@ -37,7 +44,7 @@ public final class Webhook {
         return new Webhook(new WebhookAccess(settings), text -> text);
     }
 
-    /** Returns normally only if the server has accepted the request. */
+    /** Sends a POST request with a JSON body. Returns normally only if the server has accepted the request. */
     public void post(String json, Duration responseTimeout) throws IOException {
         HttpURLConnection connection = open(responseTimeout);
         connection.setRequestMethod("POST");
@@ -53,7 +60,7 @@ public final class Webhook {
         }
     }
 
-    /** Returns normally only if the server has accepted the request. */
+    /** Sends a GET request. Returns normally only if the server has accepted the request. */
     public void get(Duration responseTimeout) throws IOException {
         HttpURLConnection connection = open(responseTimeout);
         try {
@@ -78,8 +85,8 @@ public final class Webhook {
         HttpURLConnection connection = access.open();
         connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         connection.setReadTimeout(Math.toIntExact(responseTimeout.toMillis()));
-        connection.setRequestProperty("Connection", "close"); // otherwise a thread waits for the next request
-        connection.setRequestProperty("User-Agent", "AWA"); // some services block the default of Java
+        connection.setRequestProperty("Connection", "close"); // avoids the JDK's keep-alive thread
+        connection.setRequestProperty("User-Agent", "AWA"); // some services block Java's default user agent
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
         return connection;
@@ -115,7 +122,10 @@ public final class Webhook {
         }
     }
 
-    /** The header has seconds or a date. A date is compared with the clock of the server. */
+    /**
+     * Returns the delay from the {@code Retry-After} header, which contains either seconds or a date. A date is
+     * interpreted relative to the server's clock.
+     */
     private static Duration retryAfter(HttpURLConnection connection) {
         String value =
                 Objects.toString(connection.getHeaderField("Retry-After"), "").strip();

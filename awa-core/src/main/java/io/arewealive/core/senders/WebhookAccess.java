@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/** How a webhook is reached: its login, the trusted certificates, and the proxy. */
+/** The connection settings of a webhook: its URL, credentials, trusted certificates and proxy. */
 public final class WebhookAccess {
 
     private final URI url;
@@ -46,7 +46,7 @@ public final class WebhookAccess {
         if (!url.getScheme().matches("https?")) {
             throw new IllegalArgumentException("its url must begin with http:// or https://");
         }
-        // Services put their tokens into the path or the query.
+        // Treat the longer parts of the path and the query as secrets, because services put their tokens there.
         String path = url.getRawPath() + "/" + url.getPath() + "?" + Objects.toString(url.getRawQuery(), "") + "&"
                 + Objects.toString(url.getQuery(), "");
         Stream.of(path.split("[/?&=]", -1)).filter(part -> part.length() >= 6).forEach(secrets::add);
@@ -62,7 +62,7 @@ public final class WebhookAccess {
     /**
      * Reads all settings.
      *
-     * @param ignored gets the name of each optional setting that cannot take effect, and the reason
+     * @param ignored receives the name of each optional setting that cannot take effect, and the reason
      */
     public WebhookAccess(PartSettings settings, InstantSource clock, BiConsumer<String, String> ignored) {
         this(settings);

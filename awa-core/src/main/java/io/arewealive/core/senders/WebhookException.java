@@ -4,7 +4,7 @@ import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Thrown if a request has reached a webhook, which has not accepted it. */
+/** Thrown if a request has reached a webhook, but the webhook has not accepted it. */
 public final class WebhookException extends IOException {
 
     /** The status if no response has arrived. */
@@ -31,7 +31,7 @@ public final class WebhookException extends IOException {
         return status;
     }
 
-    /** Returns the pause that the server has asked for; zero if none. */
+    /** Returns the delay that the server has requested before a retry; zero if none. */
     public Duration retryAfter() {
         return retryAfter;
     }
