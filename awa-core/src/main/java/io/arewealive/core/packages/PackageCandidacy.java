@@ -69,7 +69,7 @@ final class PackageCandidacy implements StoppableListener {
 
     /** Returns the lease if this node holds it. The lease is then not released until {@link #settle} is called. */
     synchronized Optional<LocalNode.Lease> takeLease() {
-        Optional<LeaderRecord> usable = holder.filter(any -> !hasLeft);
+        Optional<LeaderRecord> usable = hasLeft ? Optional.empty() : holder;
         isInUse |= usable.isPresent();
         return usable.map(each -> new LocalNode.Lease(token, each, left()));
     }

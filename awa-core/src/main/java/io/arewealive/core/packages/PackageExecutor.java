@@ -304,7 +304,9 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     @Override
     public void close() {
         candidacy.ifPresent(PackageCandidacy::leave);
-        candidacy.filter(any -> !machine.hasRun()).ifPresent(PackageCandidacy::settle);
+        if (!machine.hasRun()) {
+            candidacy.ifPresent(PackageCandidacy::settle);
+        }
         calls.close();
         fences.close();
         pings.close();

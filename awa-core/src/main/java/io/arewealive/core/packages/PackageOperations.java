@@ -132,10 +132,10 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                             + " holds the package and is online: it transfers the package itself, without ",
                     Remedies.forceOption());
         }
-        Change change = view.held()
-                .filter(any -> absentHolder.isPresent() || cleared.stream().anyMatch(view::hasLease))
-                .map(held -> new Change(new KvWrite.Revoke(held.lease())))
-                .orElseGet(Change::new);
+        Optional<HeldLease> lease = view.held();
+        boolean revokesLease = lease.isPresent()
+                && (absentHolder.isPresent() || cleared.stream().anyMatch(view::hasLease));
+        Change change = revokesLease ? new Change(new KvWrite.Revoke(lease.get().lease())) : new Change();
         for (Presence each : cleared) {
             change = change.and(new PackageWrites(view).presence(each.declaredStopped(isOnline(view, each.node()))));
         }

@@ -66,15 +66,16 @@ public final class PackageProblems {
     /** Returns the problems of a package that this node cannot store, and that other nodes therefore cannot see. */
     static List<Problem> unrecorded(String name, PackageMachine machine, ClusterStatus status) {
         List<Problem> problems = new ArrayList<>();
-        machine.stopProblem()
-                .filter(any -> !status.quorum())
-                .ifPresent(why -> problems.add(new Problem(
-                        ProblemCode.PACKAGE_NOT_STOPPED,
-                        Severity.CRITICAL,
-                        SubjectKind.PACKAGE.of(name),
-                        "it is not stopped on " + status.viewer()
-                                + ", which has no quorum, so another node may run it, too: " + why,
-                        "stop it there manually")));
+        Optional<String> stopProblem = machine.stopProblem();
+        if (stopProblem.isPresent() && !status.quorum()) {
+            problems.add(new Problem(
+                    ProblemCode.PACKAGE_NOT_STOPPED,
+                    Severity.CRITICAL,
+                    SubjectKind.PACKAGE.of(name),
+                    "it is not stopped on " + status.viewer()
+                            + ", which has no quorum, so another node may run it, too: " + stopProblem.get(),
+                    "stop it there manually"));
+        }
         machine.refusal()
                 .ifPresent(why -> problems.add(new Problem(
                         ProblemCode.PACKAGE_NOT_RECORDED,

@@ -177,11 +177,8 @@ final class PackageRun {
         if (problem.isPresent() || result.kind() == CallResult.Kind.FAILED) {
             return failed(problem.orElse(result.message()));
         }
-        return addresses
-                .flatMap(HeldAddresses::conflict)
-                .filter(any -> result.equals(CallResult.OK))
-                .map(CallResult::impaired)
-                .orElse(result);
+        Optional<String> conflict = addresses.flatMap(HeldAddresses::conflict);
+        return conflict.isPresent() && result.equals(CallResult.OK) ? CallResult.impaired(conflict.get()) : result;
     }
 
     private CallResult failed(String message) {

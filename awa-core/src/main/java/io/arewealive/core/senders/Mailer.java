@@ -127,7 +127,7 @@ public final class Mailer {
             return Optional.empty();
         }
         boolean isReceived = permanent.size() + left.size() < recipients.size();
-        partial = Optional.of(new PartialDelivery(mail.id(), left, permanent)).filter(any -> isReceived);
+        partial = isReceived ? Optional.of(new PartialDelivery(mail.id(), left, permanent)) : Optional.empty();
         String all = Stream.concat(permanent.stream(), temporary.stream()).collect(Collectors.joining("; "));
         return Optional.of(new Rejection("the mail server rejected " + all, left.isEmpty()));
     }

@@ -88,8 +88,9 @@ public final class FenceAgent {
         if (status.exitCode().orElse(0) != STATUS_OFF) {
             return failure(status);
         }
-        return Optional.of(line.agent() + " reports that the host is powered off, although its node is online")
-                .filter(any -> isOnline.getAsBoolean());
+        return isOnline.getAsBoolean()
+                ? Optional.of(line.agent() + " reports that the host is powered off, although its node is online")
+                : Optional.empty();
     }
 
     /** Runs the agent. The execution is not recorded, because its output may contain the password. */

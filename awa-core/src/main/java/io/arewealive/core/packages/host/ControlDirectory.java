@@ -55,9 +55,11 @@ public record ControlDirectory(
                                     why -> errors.add(new ConfigProblem(SETTING, origin, why)),
                                     () -> script.flatMap(ControlScript::lines)
                                             .ifPresent(file -> files.put(name, file)));
-                    script.filter(any -> PackageSettings.of(config).fenceFile().isEmpty())
-                            .flatMap(ControlScript::fenceWarning)
-                            .ifPresent(each -> warnings.add(new ConfigProblem(SETTING, origin, each)));
+                    if (script.isPresent()
+                            && PackageSettings.of(config).fenceFile().isEmpty()) {
+                        script.flatMap(ControlScript::fenceWarning)
+                                .ifPresent(each -> warnings.add(new ConfigProblem(SETTING, origin, each)));
+                    }
                     script.map(ControlScript::warnings)
                             .orElse(List.of())
                             .forEach(each -> warnings.add(new ConfigProblem(SETTING, origin, each)));

@@ -64,13 +64,11 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
     }
 
     private static ClusterEventDraft notice(String name, PackageReport said, Optional<String> before, boolean runs) {
-        Optional<String> from = before.filter(node -> said.state() == PackageState.RUNNING);
+        Optional<String> from = said.state() == PackageState.RUNNING ? before : Optional.empty();
+        Optional<String> problem = said.state() == PackageState.STARTING ? Optional.empty() : said.problem();
         String message = sentence(name, said.state()) + " on " + said.node()
                 + from.map(node -> ", after " + node).orElse("")
-                + said.problem()
-                        .filter(any -> said.state() != PackageState.STARTING)
-                        .map(problem -> ": " + problem)
-                        .orElse("");
+                + problem.map(text -> ": " + text).orElse("");
         return new ClusterEventDraft(
                 EventType.PACKAGE,
                 severity(said.state()),

@@ -35,7 +35,7 @@ public record PackageWrites(PackageView view) {
         boolean isNewStray =
                 next.isStray() && previous.filter(Presence::isStray).isEmpty();
         Optional<PackageReport> report =
-                reportOf(next).filter(any -> view.startedBeside(next.node()).isEmpty());
+                view.startedBeside(next.node()).isEmpty() ? reportOf(next) : Optional.empty();
         if (next.problem().isPresent()) {
             boolean isReported = hadProblem
                     || report.filter(each -> each.state() == PackageState.BLOCKED)

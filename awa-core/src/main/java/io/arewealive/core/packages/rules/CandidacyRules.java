@@ -65,8 +65,9 @@ public final class CandidacyRules {
                 : Optional.empty();
         Optional<PackageDecision.Enter> entered = step.local().candidacy();
         if (entered.isEmpty()) {
-            options.filter(any -> !hasRun && mayEnter(step))
-                    .ifPresent(each -> step.decide(new PackageDecision.Enter(view.definition(), each)));
+            if (options.isPresent() && !hasRun && mayEnter(step)) {
+                step.decide(new PackageDecision.Enter(view.definition(), options.get()));
+            }
         } else if (options.isEmpty() || (!hasRun && !entered.get().definition().equals(view.definition()))) {
             // A run keeps the definition with which it was started. A new definition applies from the next start.
             if (haveFollowersStopped(step, hasRun)) {

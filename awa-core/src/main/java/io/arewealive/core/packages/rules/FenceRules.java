@@ -156,10 +156,9 @@ final class FenceRules {
             call = 0;
             result = Optional.empty();
         } else if (call == 0) {
-            long token = view.held()
-                    .filter(any -> !view.hasLease(presence))
-                    .map(HeldLease::lease)
-                    .orElse(0L);
+            long token = view.hasLease(presence)
+                    ? 0L
+                    : view.held().map(HeldLease::lease).orElse(0L);
             call = step.call(number -> new PackageDecision.Fence(
                     number,
                     view.nameOf(presence),

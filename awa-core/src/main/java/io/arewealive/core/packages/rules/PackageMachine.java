@@ -168,8 +168,9 @@ public final class PackageMachine {
     /** Returns why the package cannot be stopped on this node. */
     public Optional<String> stopProblem() {
         return runs.stopProblem()
-                .or(() -> Optional.of(probes.problem())
-                        .filter(any -> probes.finding() == ProbeRules.Finding.STOP_FAILED));
+                .or(() -> probes.finding() == ProbeRules.Finding.STOP_FAILED
+                        ? Optional.of(probes.problem())
+                        : Optional.empty());
     }
 
     /** Returns why this node cannot run the package, according to the last probe. */

@@ -61,17 +61,19 @@ public final class PackageSection {
         if (obstacle.isPresent()) {
             return withObstacle(reported, view, obstacle.get());
         }
-        Optional<String> node = view.held()
-                .filter(any -> reported.token().isPresent())
-                .flatMap(held -> view.row(held.holder().node()))
-                .map(NodeStatus::name) // the node may have been renamed
-                .or(reported::node);
+        // Prefer the holder's name in the node table, because the node may have been renamed.
+        Optional<NodeStatus> holder = reported.token().isPresent()
+                ? view.held().flatMap(held -> view.row(held.holder().node()))
+                : Optional.empty();
+        Optional<String> node = holder.map(NodeStatus::name).or(reported::node);
         Optional<Presence> awaited =
                 view.unconfirmed().filter(each -> !view.hasLease(each)).findFirst();
         boolean isHalting =
                 reported.state() == PackageState.HALTED && (reported.token().isPresent() || awaited.isPresent());
-        Optional<String> problem = awaited.filter(any -> isHalting || reported.state() == PackageState.STARTING)
-                .map(each -> "it is not known yet to be stopped on " + view.nameOf(each))
+        Optional<String> unconfirmedStop = isHalting || reported.state() == PackageState.STARTING
+                ? awaited.map(each -> "it is not known yet to be stopped on " + view.nameOf(each))
+                : Optional.empty();
+        Optional<String> problem = unconfirmedStop
                 .or(reported::problem)
                 .or(() -> view.stoppingSlowly()
                         .flatMap(each -> each.run().slowStop())
@@ -148,6 +150,8 @@ public final class PackageSection {
         PackageState state = isCurrent || isStuck
                 ? report.get().state()
                 : token.isPresent() ? PackageState.STARTING : runs ? PackageState.WAITING : PackageState.HALTED;
+        Optional<String> electionProblem =
+                token.isEmpty() ? leadership.flatMap(LeadershipStatus::problem) : Optional.empty();
         return new PackageStatus(
                 name,
                 state,
@@ -166,10 +170,7 @@ public final class PackageSection {
                         .map(ServiceAddress::toString)
                         .toList(),
                 leadership.map(LeadershipStatus::reasons).orElse(List.of()),
-                leadership
-                        .flatMap(LeadershipStatus::problem)
-                        .filter(unused -> current.isEmpty())
-                        .or(() -> report.flatMap(PackageReport::problem)));
+                electionProblem.or(() -> report.flatMap(PackageReport::problem)));
     }
 
     /**

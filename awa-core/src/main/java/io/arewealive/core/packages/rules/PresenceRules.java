@@ -194,10 +194,10 @@ final class PresenceRules {
                 run,
                 stored.state() == State.STOP_FAILED ? stored.failedFences() : 0,
                 Optional.empty());
-        return isProblem
-                ? next.withProblem(stored.problem()
-                        .filter(any -> stored.state() == next.state())
-                        .orElse(why))
-                : next;
+        if (!isProblem) {
+            return next;
+        }
+        return next.withProblem(
+                stored.state() == next.state() ? stored.problem().orElse(why) : why);
     }
 }

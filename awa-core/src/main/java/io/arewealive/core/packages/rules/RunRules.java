@@ -352,8 +352,8 @@ final class RunRules {
             phase = Phase.RUNNING;
             runningNanos = step.nanos();
             isKept = false;
-            lastCheck = Optional.of(result).filter(any -> step.view().isInMaintenance()); // no check follows then
-
+            // In maintenance no check follows, so the result of the start takes its place.
+            lastCheck = step.view().isInMaintenance() ? Optional.of(result) : Optional.empty();
             callAfter(step, Duration.ZERO);
         } else {
             lastCheck = Optional.of(result);
