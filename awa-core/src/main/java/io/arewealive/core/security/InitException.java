@@ -2,7 +2,7 @@ package io.arewealive.core.security;
 
 import java.io.Serial;
 
-/** Thrown if the files of a node or cluster cannot be created, copied or read. Existing files are unchanged. */
+/** Thrown if the files of a node or cluster cannot be created, copied or read. */
 public final class InitException extends RuntimeException {
 
     @Serial
