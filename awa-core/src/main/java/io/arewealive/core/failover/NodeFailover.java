@@ -341,9 +341,9 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
             leaderships.evaluate(records, current);
             jobs.evaluate(records, context.snapshot().get(), current);
             obsoleteCandidates.deleteIfDue();
-            context.guard()
-                    .filter(guard -> !elections.isDone() || !schedules.isDone())
-                    .ifPresent(this::updateRecipients);
+            if (!elections.isDone() || !schedules.isDone()) {
+                context.guard().ifPresent(this::updateRecipients);
+            }
             waitsForTurn = elections.isWaitingForTurn() || schedules.isWaitingForOthers();
             long deadline = Math.min(locks.tick(), Math.min(elections.deadlineNanos(), jobs.deadlineNanos()));
             long latest = now() + (records.isComplete() ? MAX_WAIT_NANOS : RETRY_NANOS);

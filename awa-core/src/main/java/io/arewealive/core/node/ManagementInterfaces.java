@@ -134,9 +134,12 @@ final class ManagementInterfaces implements AutoCloseable {
             var context = new Context(
                     Extensions.typeOf(extension), awa, config, plan, tls, statusAssembler, threads, receivers);
             contexts.put(extension, context);
-            plan.resource(ApplicationStart.class)
-                    .filter(start -> extension.canOpenLate())
-                    .ifPresentOrElse(start -> openAfter(start, extension), () -> openIfEnabled(extension));
+            Optional<ApplicationStart> start = plan.resource(ApplicationStart.class);
+            if (start.isPresent() && extension.canOpenLate()) {
+                openAfter(start.get(), extension);
+            } else {
+                openIfEnabled(extension);
+            }
         }
     }
 

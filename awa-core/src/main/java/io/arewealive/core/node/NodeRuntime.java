@@ -281,8 +281,7 @@ final class NodeRuntime {
             env.closeSequence()
                     .add(() -> caller.deregister(
                             data.identity().node(),
-                            Optional.of(env.wallClock().instant().plusMillis(clockLagMillis))
-                                    .filter(now -> env.lifecycle().hasJoined())));
+                            env.lifecycle().hasJoined() ? Optional.of(env.wallClock().instant().plusMillis(clockLagMillis)) : Optional.empty()));
         } else {
             env.closeSequence().add(() -> caller.resign(data.identity().node()));
         }

@@ -114,8 +114,10 @@ final class StartMode {
      */
     Optional<String> previousAddress() {
         Map<String, String> last = data.path().map(LastStart::read).orElse(Map.of());
+        if (!config.identity().host().equals(last.get(LastStart.HOST))) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(last.get(LastStart.ADDRESS))
-                .filter(address -> config.identity().host().equals(last.get(LastStart.HOST)))
                 .filter(address -> address.matches("[0-9a-fA-F.:]+")); // a host name would require a lookup
     }
 

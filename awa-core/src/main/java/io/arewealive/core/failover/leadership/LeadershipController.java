@@ -131,11 +131,12 @@ public final class LeadershipController {
 
     public Optional<String> leaderOf(String name) {
         WorkNames.require(name);
-        NodeSnapshot snapshot = context.snapshot().get();
+        if (!context.snapshot().get().status().quorum()) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(LeadershipStates.of(context.records().snapshot())
                         .leaderships()
                         .get(name))
-                .filter(state -> snapshot.status().quorum())
                 .flatMap(LeadershipState::held)
                 .map(held -> held.holder().name());
     }

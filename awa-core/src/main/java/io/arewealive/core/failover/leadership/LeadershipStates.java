@@ -88,8 +88,10 @@ public final class LeadershipStates {
     }
 
     private static Optional<HeldLease> lease(StoredRecord<LeaderRecord> stored) {
+        if (stored.lease() == 0) {
+            return Optional.empty();
+        }
         return stored.record()
-                .filter(holder -> stored.lease() != 0)
                 .map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
     }
 

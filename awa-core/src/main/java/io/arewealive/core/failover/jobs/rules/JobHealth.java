@@ -78,7 +78,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
             boolean dependsOnEnd = entry.times().filter(DueTimes::isFixedDelay).isPresent();
             return status(
                     hang.isPresent() ? JobState.HANGING : state,
-                    next.filter(time -> !dependsOnEnd),
+                    dependsOnEnd ? Optional.empty() : next,
                     hang.or(() -> unresolvedFailure().map(Failure::text)));
         }
         if (snapshot.nodesOf(entry).isEmpty() && snapshot.earlierVersions().isEmpty()) {

@@ -84,9 +84,9 @@ final class JobRegistrations {
         boolean hasRun = entry.run()
                 .filter(run -> DueTimes.isSame(run.schedule(), definition.schedule()))
                 .isPresent();
-        Instant since = stored.since()
-                .filter(time -> DueTimes.isSame(stored.definition().schedule(), definition.schedule()))
-                .orElse(job.since());
+        Instant since = DueTimes.isSame(stored.definition().schedule(), definition.schedule())
+                ? stored.since().orElse(job.since())
+                : job.since();
         return stored.withDefinition(definition, hasRun ? Optional.empty() : Optional.of(since))
                 .withNodes(Stream.concat(otherNodes(stored, snapshot), Stream.of(snapshot.self()))
                         .toList());

@@ -176,7 +176,7 @@ public final class ScheduleRules {
      * interrupt the run, and the task's own result determines the outcome.
      */
     public static Optional<Duration> timeAfterRemoval(JobOptions options) {
-        return options.stopTimeout().or(() -> Optional.of(Duration.ZERO).filter(time -> options.isRerunIfLost()));
+        return options.stopTimeout().or(() -> options.isRerunIfLost() ? Optional.of(Duration.ZERO) : Optional.empty());
     }
 
     /** Removes a job from this node. */

@@ -53,7 +53,8 @@ public record StoredJob(
      * Otherwise these due times would run again if the run record were deleted.
      */
     public StoredJob after(ScheduledRun run) {
-        return withDefinition(definition, since.filter(time -> !DueTimes.isSame(run.schedule(), definition.schedule())))
+        boolean isSameSchedule = DueTimes.isSame(run.schedule(), definition.schedule());
+        return withDefinition(definition, isSameSchedule ? Optional.empty() : since)
                 .withRequest(requested.filter(time -> time.isAfter(run.due())));
     }
 }
