@@ -34,12 +34,12 @@ import java.util.stream.Stream;
  * @param network the address on which this node listens
  * @param security how connections are protected
  * @param place where the data is stored
- * @param profile the preset for the times of failure detection and leases
- * @param liveness the times of the failure detector
+ * @param profile the timing preset for failure detection and leases
+ * @param liveness the timing of the failure detector
  * @param votersMax the maximum number of voters: 1, 3 or 5
  * @param retention how many events are kept
  * @param texts all settings as text, with their origins
- * @param warnings problems that do not prevent a start
+ * @param warnings configuration problems that do not prevent startup
  */
 public record AwaConfig(
         Identity identity,
@@ -63,12 +63,13 @@ public record AwaConfig(
      * The identity of this node.
      *
      * @param cluster the name of the cluster
-     * @param name unique in the cluster
-     * @param host what other nodes connect to
-     * @param port on which this node listens and to which other nodes connect; if empty, it is selected at the start
-     * @param lifetime of the node's entry in the node table
+     * @param name the node name, which is unique in the cluster
+     * @param host the host name or address to which other nodes connect
+     * @param port the port on which this node listens and to which other nodes connect; if empty, a port is selected at
+     *     startup
+     * @param lifetime the lifetime of the node's entry in the node table
      * @param votes whether this node may become a voter
-     * @param witness whether this node only votes and runs nothing
+     * @param witness whether this node only votes and runs no work
      */
     public record Identity(
             String cluster,
@@ -83,10 +84,10 @@ public record AwaConfig(
      * How this node joins or bootstraps a cluster.
      *
      * @param first whether this node bootstraps a new cluster if it has no data
-     * @param join nodes through which this node joins
+     * @param join the seed nodes through which this node joins
      * @param bootstrap how the cluster is bootstrapped
      * @param replace whether this node, if it has no data, replaces an offline node of the same name
-     * @param discovery for nodes without fixed addresses
+     * @param discovery how nodes without fixed addresses find each other
      */
     public record Start(
             boolean first, List<HostPort> join, Bootstrap bootstrap, boolean replace, DiscoverySettings discovery) {
@@ -118,8 +119,8 @@ public record AwaConfig(
      * How connections are protected.
      *
      * @param keystore the file with the cluster's keys
-     * @param password of that file
-     * @param insecure whether this node may listen on other addresses than loopback without keys
+     * @param password the keystore password
+     * @param insecure whether this node may listen on non-loopback addresses without keys
      */
     public record Security(Optional<Path> keystore, Optional<String> password, boolean insecure) {
         @Override
@@ -131,17 +132,17 @@ public record AwaConfig(
     /**
      * Where the data is stored.
      *
-     * @param directory absolute; empty if nothing is stored on disk
-     * @param store where the database is stored
+     * @param directory the absolute path of the data directory; empty if nothing is stored on disk
+     * @param store where the SQL database is stored
      * @param snapshots when a snapshot is due
      */
     public record Place(Optional<Path> directory, StoreMode store, Snapshots snapshots) {}
 
     /**
-     * When a snapshot of the log is due: as soon as one of the limits is reached.
+     * The thresholds for log snapshots. A snapshot is due as soon as either threshold is reached.
      *
-     * @param entries number of log entries
-     * @param bytes size of these entries
+     * @param entries the number of log entries
+     * @param bytes the total size of these entries
      */
     public record Snapshots(int entries, long bytes) {}
 
@@ -153,12 +154,18 @@ public record AwaConfig(
      */
     public record Retention(EventRetention events, int listenerQueue) {}
 
-    /** Returns the identity and address settings to store for the next start, which uses them where nothing else is set. */
+    /**
+     * Returns the identity and address settings to persist. The next startup uses them for any of these settings that
+     * are not configured.
+     */
     public Map<String, String> valuesForNextStart() {
         return PreviousStart.of(texts);
     }
 
-    /** Returns the address settings that are not set now and were taken from the previous start, as {@code key=value}. */
+    /**
+     * Returns the address settings that are not configured and were carried over from the previous startup, as
+     * {@code key=value}.
+     */
     public List<String> previousAddress() {
         return Stream.of(Keys.BIND, Keys.HOST, Keys.PORT)
                 .map(KeySpec::name)
@@ -182,14 +189,20 @@ public record AwaConfig(
         return setting(Keys.PORT.name()).equals(Optional.of("0"));
     }
 
-    /** Returns this configuration with the port that was selected, if none was set. */
+    /**
+     * Returns this configuration with the selected port as the text of {@code awa.node.port}, unless a port is
+     * configured.
+     */
     public AwaConfig withPort(int port) {
         return identity.port().isPresent() || port == 0
                 ? this
                 : with(Keys.PORT.name(), new SettingValues.Value(Integer.toString(port), Origins.FREE_PORT));
     }
 
-    /** Returns this configuration with another text for one setting. Its other components do not change. */
+    /**
+     * Returns a copy in which the text of one setting is replaced. The parsed components, such as {@link #identity}, do
+     * not change.
+     */
     AwaConfig with(String key, SettingValues.Value value) {
         return new AwaConfig(
                 identity,
@@ -210,12 +223,15 @@ public record AwaConfig(
         return texts.find(key);
     }
 
-    /** Masks all secrets of these settings in a text. */
+    /** Returns the text with every secret of this configuration masked. */
     public String masked(String text) {
         return new Masking(Stream.concat(texts.secrets(), security.password().stream())).apply(text);
     }
 
-    /** Returns the cluster-wide settings from this node's own sources, which the first start writes to the log. */
+    /**
+     * Returns the cluster-wide settings that are set in this node's own configuration. They are written to the log when
+     * the cluster is bootstrapped.
+     */
     public Map<String, String> clusterSeed() {
         return texts.clusterSeed();
     }

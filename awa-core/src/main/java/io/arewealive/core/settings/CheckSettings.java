@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of a node for checks.
+ * A node's settings for checks.
  *
  * @param keys files with the public keys of the operators whose signatures are accepted
- * @param group to how many nodes a check is sent directly
+ * @param group the number of nodes to which a check is sent directly
  * @param roots the directories below which checks can read files
- * @param maxFileBytes the size in bytes of the largest file whose text is searched
+ * @param maxFileBytes the maximum size of a file that a check searches for text
  */
 public record CheckSettings(List<Path> keys, int group, List<Path> roots, long maxFileBytes) {
 
@@ -59,15 +59,19 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
     }
 
     /**
-     * Reads the keys from their files. Called for each use, so that a key that was removed is no longer accepted.
+     * Reads the operators' public keys from their files. The files are read for each use, so that removing a key
+     * revokes it immediately.
      *
-     * @throws IllegalArgumentException if a file cannot be read; the message names it
+     * @throws IllegalArgumentException if a file cannot be read; the message names the file
      */
     public List<PublicKey> readKeys() {
         return keys.stream().map(CheckSettings::read).flatMap(Optional::stream).toList();
     }
 
-    /** Reports keys that cannot be read, because the operator would expect them to be accepted. */
+    /**
+     * Validates the operator keys and the root directories. An unreadable key is an error, because the operator would
+     * expect the key to be accepted.
+     */
     static void check(SettingValues values) {
         List<Path> files = new ArrayList<>(values.find(CheckKeys.OPERATORS).orElse(List.of()));
         if (files.isEmpty()
@@ -108,7 +112,7 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
         }
     }
 
-    /** Returns empty for a file whose key was removed. */
+    /** Reads a public key; empty if the file is blank, which means that the key was revoked. */
     private static Optional<PublicKey> read(Path file) {
         FileOwnerCheck.refusal(file).filter(why -> Files.exists(file)).ifPresent(why -> {
             throw new IllegalArgumentException(why + ", or other users could authorize commands as operators");

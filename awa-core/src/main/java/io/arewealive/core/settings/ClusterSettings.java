@@ -20,11 +20,12 @@ public final class ClusterSettings {
     private ClusterSettings() {}
 
     /**
-     * Returns why a cluster-wide setting cannot have a value; empty if the value is valid.
+     * Validates a new value for a cluster-wide setting. Returns the reason for rejecting the value; empty if the value
+     * is valid.
      *
-     * @param current the cluster-wide settings that are in the log now
+     * @param current the cluster-wide settings that are currently in the log
      * @param key the setting
-     * @param value the new value; an empty text restores the default
+     * @param value the new value; an empty string restores the default
      */
     public static Optional<String> refusal(Map<String, String> current, String key, String value) {
         Optional<KeySpec<?>> spec = Catalogue.find(key);
@@ -42,8 +43,8 @@ public final class ClusterSettings {
     }
 
     /**
-     * Returns the configuration of a node with the cluster-wide settings applied. Unknown ones are ignored; if one is invalid for this
-     * version, all have their defaults.
+     * Returns a node's configuration with the cluster-wide settings applied. Unknown settings are ignored. If any value
+     * is invalid for this version, all cluster-wide settings fall back to their defaults.
      */
     public static AwaConfig apply(AwaConfig own, Map<String, String> cluster) {
         Map<String, SettingValues.Value> texts = new TreeMap<>(own.texts().byKey());
@@ -71,7 +72,10 @@ public final class ClusterSettings {
                 own.warnings());
     }
 
-    /** Returns the settings whose local values are overridden by the cluster, with the cluster's values, which are in effect. */
+    /**
+     * Returns the locally configured settings that the cluster overrides with a different value, each mapped to its
+     * effective value.
+     */
     public static Map<String, String> overridden(AwaConfig own, Map<String, String> cluster) {
         AwaConfig counts = apply(own, cluster);
         Map<String, String> overruled = new TreeMap<>();
@@ -84,7 +88,10 @@ public final class ClusterSettings {
         return overruled;
     }
 
-    /** Returns the cluster-wide settings that a node's configuration states, in a form in which equal values have the same text. */
+    /**
+     * Returns the cluster-wide settings that are set in a node's own configuration, in canonical form, so that equal
+     * values have the same text.
+     */
     public static Map<String, String> explicit(AwaConfig own) {
         Map<String, String> values = new TreeMap<>(own.clusterSeed());
         values.replaceAll((key, text) -> Catalogue.find(key).orElseThrow().canonical(text));

@@ -27,7 +27,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Creates the configuration from the values of the settings, and computes the defaults that depend on other settings. */
+/** Builds an {@link AwaConfig} from the setting values, and computes the defaults that depend on other settings. */
 final class ConfigAssembly {
 
     private final SettingValues values;
@@ -39,13 +39,13 @@ final class ConfigAssembly {
     }
 
     /**
-     * What the defaults depend on in addition to settings.
+     * The properties of the process and its host that affect defaults and validation.
      *
-     * @param standalone whether this is the launcher
-     * @param hostName of this machine
+     * @param standalone whether the node runs in the launcher
+     * @param hostName supplies the name of this machine
      * @param workingDirectory the base of relative paths
-     * @param dataSource whether the host application provides a {@code DataSource} for all purposes
-     * @param hasDataSource whether it provides one for a setting
+     * @param dataSource whether the host application provides a general-purpose {@code DataSource}
+     * @param hasDataSource tests whether a {@code DataSource} is available for the setting with a given key
      */
     record Surroundings(
             boolean standalone,
@@ -89,7 +89,7 @@ final class ConfigAssembly {
                 surroundings.standalone()); // an embedded node does only what its application requests
         int voters = values.get(Keys.MAX_VOTERS);
         Catalogue.all().stream()
-                .filter(spec -> spec.defaultText().isPresent()) // after the computed defaults, which take precedence
+                .filter(spec -> spec.defaultText().isPresent()) // last, so that computed defaults take precedence
                 .forEach(values::get);
         new SettingRules(values, surroundings).check(identity, start, network, security, place, liveness);
         return new AwaConfig(
@@ -109,9 +109,10 @@ final class ConfigAssembly {
     /**
      * Returns the default address to listen on.
      *
-     * <p>An embedded node with the cluster's keys is meant to be reached by other machines. It listens on the address to which they
-     * connect, or else on the local address of the route to them. This does not resolve host names. For the launcher, {@code awa init}
-     * writes the address to the configuration.
+     * <p>An embedded node that has the cluster's keys is meant to be reached by other machines. Such a node listens on
+     * {@code awa.node.host} if that is an address of this machine, and otherwise on the local address of the route to
+     * the other nodes. Host names are not resolved. For the launcher, {@code awa init} writes the address to the
+     * configuration.
      */
     private String defaultBind(DiscoverySettings discovery) {
         if (surroundings.standalone() || !(values.isSet(Keys.KEYSTORE) || discovery.keysInDatabase())) {
@@ -145,7 +146,11 @@ final class ConfigAssembly {
                 values.get(Keys.WITNESS));
     }
 
-    /** An ephemeral node does without files where the working directory is not writable, as in many container images. */
+    /**
+     * Returns the default data directory of an embedded node. An ephemeral node falls back to memory if the directory
+     * cannot be created, as in many container images. A node with {@code awa.first} does not fall back, because it
+     * would bootstrap a new cluster after every restart.
+     */
     private Path embeddedDefault(Path directory) {
         boolean isEphemeral = values.find(Keys.LIFETIME).orElse(Lifetime.EPHEMERAL) == Lifetime.EPHEMERAL;
         boolean wouldBootstrapAgain = values.find(Keys.FIRST).orElse(false);

@@ -23,7 +23,7 @@ public final class ConfigLoader {
     /**
      * Reads and validates all settings.
      *
-     * @throws ConfigException if there are problems; it contains all of them
+     * @throws ConfigException if any setting is invalid; the exception lists all problems
      */
     public static AwaConfig load(AwaProvider.Plan plan, Sources sources) {
         var problems = new ConfigProblems();
@@ -65,7 +65,10 @@ public final class ConfigLoader {
         return files;
     }
 
-    /** Returns how connections are protected, even if other settings are invalid. Values that cannot be resolved are left out. */
+    /**
+     * Returns the security settings, even if other settings are invalid. Values whose variables cannot be resolved are
+     * omitted.
+     */
     public static AwaConfig.Security security(AwaProvider.Plan plan, Sources sources) {
         var ignoredProblems = new ConfigProblems();
         var merge =
@@ -78,7 +81,10 @@ public final class ConfigLoader {
                 false);
     }
 
-    /** Returns the value of one setting, even if others are invalid or in files that this user cannot read; empty if it is not set. */
+    /**
+     * Returns the value of one setting; empty if it is not set. Succeeds even if other settings are invalid or are in
+     * files that this user cannot read.
+     */
     public static Optional<String> find(AwaProvider.Plan plan, Sources sources, String key) {
         var ignoredProblems = new ConfigProblems();
         return new SettingsMerge(new SettingsLayers(plan, sources, ignoredProblems).read(), sources, ignoredProblems)

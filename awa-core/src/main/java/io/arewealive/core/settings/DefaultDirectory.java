@@ -11,13 +11,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The data directory {@code awa-data/CLUSTER/NAME} of an embedded node. The user has not asked for it, so it must not get in the way. */
+/**
+ * The default data directory of an embedded node, {@code awa-data/CLUSTER/NAME}. The user did not ask for this
+ * directory, so it must not get in the user's way.
+ */
 public record DefaultDirectory(Path path) {
     static Path relative(String cluster, String name) {
         return Path.of("awa-data", cluster, name);
     }
 
-    /** Returns the directory of this node, if it is such a one. */
+    /** Returns this node's data directory if its path has the default form; otherwise empty. */
     public static Optional<DefaultDirectory> of(AwaConfig config) {
         return config.place()
                 .directory()
@@ -26,7 +29,7 @@ public record DefaultDirectory(Path path) {
                 .map(DefaultDirectory::new);
     }
 
-    /** Returns whether it neither exists nor can be created. */
+    /** Returns true if the directory does not exist and cannot be created. */
     boolean isImpossible() {
         return !Files.exists(path)
                 && Stream.iterate(path, Objects::nonNull, Path::getParent)
@@ -35,16 +38,18 @@ public record DefaultDirectory(Path path) {
                         .noneMatch(parent -> Files.isDirectory(parent) && Files.isWritable(parent));
     }
 
-    /** Keeps the directory, which can hold keys, out of version control. */
+    /** Writes a {@code .gitignore} file to keep the directory, which can contain keys, out of version control. */
     public void hideFromGit() {
         try {
             Files.writeString(root().resolve(".gitignore"), "*\n", StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
-            // The file exists, or only the directory of this node is writable, as with a mounted volume.
+            // The file already exists, or only this node's own directory is writable, as with a mounted volume.
         }
     }
 
-    /** Moves the closed directory of this node out of the way, and returns its new place. */
+    /**
+     * Moves this node's data directory, which must be closed, to {@code awa-data/.former}, and returns the new path.
+     */
     public Path setAside(NodeId node) throws IOException {
         Path previous = Files.createDirectories(root().resolve(".former"));
         return BusyFiles.move(path, previous.resolve(node.toString()), StandardCopyOption.ATOMIC_MOVE);

@@ -14,13 +14,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The settings of instances that have no fixed addresses.
+ * The discovery settings, with which instances that have no fixed addresses find each other.
  *
  * @param database whether the nodes find each other through the application's database
- * @param keysInDatabase whether the keys of the cluster are stored there
- * @param schema the schema of the discovery table, if it is not the default one
- * @param recover whether the cluster continues without an operator after it has lost its quorum
- * @param timeout after how long a silent node counts as gone
+ * @param keysInDatabase whether the cluster's keys are stored in that database
+ * @param schema the schema of the discovery table; empty for the default schema
+ * @param recover whether the cluster recovers without an operator after it has lost its quorum
+ * @param timeout how long a node must be silent before it is considered gone
  * @param expectedInstances how many of the nodes behind {@code awa.join} bootstrap a cluster together
  */
 public record DiscoverySettings(

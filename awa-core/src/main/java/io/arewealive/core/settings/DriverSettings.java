@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A configured driver.
+ * The configuration of one hook, which the code calls a driver.
  *
- * @param name its name
- * @param settings its settings, by the last part of their keys
+ * @param name the name of the hook
+ * @param settings the hook's settings, indexed by the last part of their keys
  */
 public record DriverSettings(String name, Map<String, String> settings) implements PartSettings {
 
@@ -62,7 +62,7 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
     /**
      * Creates the driver.
      *
-     * @throws IllegalArgumentException if a setting is missing or invalid; the message names it
+     * @throws IllegalArgumentException if a setting is missing or invalid; the message names the setting
      */
     public Driver create() {
         return create(this);
@@ -81,7 +81,7 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
         return providers.get(kind).get().create(settings);
     }
 
-    /** Returns the names of the settings that only drivers of its kind can use. */
+    /** Returns the names of the configured settings that are specific to the driver's kind. */
     private List<String> ofKind() {
         List<String> names = new ArrayList<>(settings.keySet());
         names.removeAll(List.of("kind", "leadership", "settings"));
@@ -94,10 +94,12 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
         return OperatingSystem.isWindows() && require("kind").equals("script");
     }
 
-    /** Reports drivers that cannot be created as problems of their {@code kind}, and settings that have no effect on them as warnings. */
+    /**
+     * Validates the drivers by creating them. A failure is reported as an error on the driver's {@code kind} setting,
+     * and each setting that the driver ignores causes a warning.
+     */
     static void check(SettingValues values) {
-        boolean isValid =
-                values.problems().errors().isEmpty(); // a setting that is invalid by itself is not reported twice
+        boolean isValid = values.problems().errors().isEmpty(); // avoids reporting an invalid value twice
         for (DriverSettings driver : isValid ? of(values.texts()) : List.<DriverSettings>of()) {
             try {
                 var read = new ReadSettings(driver);

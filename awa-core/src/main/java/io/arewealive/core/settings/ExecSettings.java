@@ -15,14 +15,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The commands that others can run on this node.
+ * The commands that can be run remotely on this node.
  *
- * @param mode which commands they can run
+ * @param mode which commands are allowed
  * @param commands the named commands, ordered by id
  */
 public record ExecSettings(ExecMode mode, List<NamedCommand> commands) {
 
-    /** Others cannot run any command. */
+    /** The settings that allow no remote commands. */
     public static final ExecSettings NOTHING = new ExecSettings(ExecMode.NONE, List.of());
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -47,7 +47,8 @@ public record ExecSettings(ExecMode mode, List<NamedCommand> commands) {
     }
 
     /**
-     * Reports commands without a program, or with one that is not an absolute path: what a plain name refers to depends on the search path.
+     * Reports commands whose program is missing or is not an absolute path. A plain program name is rejected because
+     * its meaning depends on {@code PATH}.
      */
     static void check(SettingValues values) {
         values.get(ExecKeys.MODE);

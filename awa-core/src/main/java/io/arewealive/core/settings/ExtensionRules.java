@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Lets the management interfaces validate their settings, beyond the rule of each single setting. */
+/**
+ * Lets each management interface validate its settings as a whole, in addition to the validation of the individual
+ * values.
+ */
 public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
 
     @Override
@@ -24,7 +27,10 @@ public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
         return config.settings();
     }
 
-    /** Returns the problems with the settings of an interface. One that cannot be linked has none; opening it reports that failure. */
+    /**
+     * Returns the problems that an extension finds in its settings. Returns no problems if the extension fails with a
+     * {@link LinkageError}, because that failure is reported when the extension is opened.
+     */
     public List<ConfigProblem> problemsOf(NodeExtension extension) {
         try {
             return extension.check(this);

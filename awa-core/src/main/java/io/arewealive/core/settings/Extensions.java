@@ -11,16 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** Finds the extensions on the class path, including those of the former type. */
+/** Finds the extensions on the class path, including implementations of the deprecated {@link Face} interface. */
 @SuppressWarnings("deprecation")
 public final class Extensions {
 
-    /** The settings that the core passes to extensions of either type. */
+    /** The settings that the core passes to both {@link NodeExtension} and {@link Face} implementations. */
     public interface Settings extends ExtensionSettings, FaceSettings {}
 
     private Extensions() {}
 
-    /** Creates an instance of each extension. Their contexts must also implement {@link FaceContext}. */
+    /**
+     * Creates an instance of each extension. The context with which an extension is opened must also implement
+     * {@link FaceContext}.
+     */
     public static List<NodeExtension> load() {
         ClassLoader loader = Extensions.class.getClassLoader();
         List<NodeExtension> all = new ArrayList<>();
@@ -29,7 +32,10 @@ public final class Extensions {
         return all;
     }
 
-    /** Returns a unique name: the launcher's JMX port and the MBeans are both called jmx, but report their own problems. */
+    /**
+     * Returns the class name of an extension, as a unique key. The extension's name is not unique: the launcher's JMX
+     * port and the MBeans are both named {@code jmx}, but report their problems separately.
+     */
     public static String typeOf(NodeExtension extension) {
         return (extension instanceof Former former ? former.face() : extension)
                 .getClass()

@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks files that determine which commands this node runs, or who may run them: only root and the user of this process may be able to
- * write them.
+ * Checks the owner and permissions of files that determine which commands this node runs, or who may run them. With
+ * POSIX permissions, such a file must belong to root or to the user of this process, and must not be world-writable. On
+ * Windows, its ACL must not let other users write to it.
  */
 public final class FileOwnerCheck {
 
     private FileOwnerCheck() {}
 
     /**
-     * Returns why a file is not trusted; empty if no one else can write it.
+     * Returns the reason why a file is not trusted; empty if the file passes the check.
      *
-     * @param links whether the file itself is checked if it is a symbolic link, or its target
+     * @param links whether to check a symbolic link itself or its target
      */
     public static Optional<String> refusal(Path file, LinkOption... links) {
         try {

@@ -13,16 +13,17 @@ import java.util.Optional;
 /**
  * Checks whether the heap of this process is large enough for the configured size of the key-value store.
  *
- * <p>A full store can be in memory up to three times: a node that was offline has the old store, the snapshot that it receives, and the new
- * store that it creates from it. A key with a short name counts as 72 bytes, but takes 170 bytes in each of the two stores and 35 in the
- * snapshot: more than five times as much in total.
+ * <p>A full store can be in memory up to three times: a node that was offline holds its old store, the snapshot that it
+ * receives, and the new store that it builds from the snapshot. A key with a short name counts as 72 bytes toward the
+ * size limit, but occupies 170 bytes in each of the two stores and 35 bytes in the snapshot. The heap must therefore
+ * hold more than five times the configured size.
  *
  * @param maxHeapBytes the maximum heap size
  */
 public record HeapCheck(long maxHeapBytes) {
 
     private static final double MEMORY_FACTOR = 5.25;
-    /** The memory of a node without keys whose log is due for a snapshot. */
+    /** The heap usage of a node with an empty key-value store, when its log is due for a snapshot. */
     private static final long BASE_BYTES = 56L << 20;
 
     private static final String KEY = Keys.KV_BYTES.name();
@@ -32,7 +33,7 @@ public record HeapCheck(long maxHeapBytes) {
         return new HeapCheck(Runtime.getRuntime().maxMemory());
     }
 
-    /** Returns the size of the log in memory at which a snapshot is taken, regardless of the settings. */
+    /** Returns the in-memory log size that forces a snapshot, regardless of the snapshot settings. */
     public long maxLogBytes() {
         return maxHeapBytes / 8;
     }
@@ -42,7 +43,10 @@ public record HeapCheck(long maxHeapBytes) {
         return (long) (Math.max(0, maxHeapBytes - BASE_BYTES) / MEMORY_FACTOR) >> 20 << 20;
     }
 
-    /** Returns why the heap is too small for the size in these settings; empty if it is large enough or the size is not set. */
+    /**
+     * Returns an error message if the heap is too small for the store size in the given settings; empty if the heap is
+     * large enough or no size is set.
+     */
     public Optional<String> refusal(Map<String, String> settings, Wording wording) {
         return Optional.ofNullable(settings.get(KEY))
                 .filter(text -> !text.isEmpty())
@@ -53,7 +57,7 @@ public record HeapCheck(long maxHeapBytes) {
         long wanted;
         try {
             wanted = Units.size(text);
-        } catch (IllegalArgumentException e) { // a value of a newer version, which validates it itself
+        } catch (IllegalArgumentException e) { // a value from a newer version, which has validated it
             return Optional.empty();
         }
         if (requiredHeapBytes(wanted) <= maxHeapBytes) {
@@ -72,9 +76,9 @@ public record HeapCheck(long maxHeapBytes) {
     }
 
     /**
-     * Validates the settings with which a new cluster would start.
+     * Checks that the heap is large enough for the settings with which a new cluster would start.
      *
-     * @throws ConfigException if the heap is too small for them
+     * @throws ConfigException if the heap is too small
      */
     public void requireRoomFor(AwaConfig founder, Wording wording) {
         refusal(founder.clusterSeed(), wording).ifPresent(why -> {

@@ -8,13 +8,17 @@ import io.arewealive.core.settings.types.Loopback;
 import java.util.List;
 
 /**
- * Validates the settings of the HTTP port: other hosts get access only with TLS and a password.
+ * Validates the settings of the HTTP port: access from other hosts requires TLS and a password.
  *
- * @param otherKeySource what follows the advice to set a keystore
+ * @param otherKeySource an alternative source of keys, as text that is appended to the advice to set a keystore
  */
 record HttpRules(SettingValues values, String otherKeySource) {
 
-    /** @param hasKeys whether the node has the keys of the cluster, from a file or from the database */
+    /**
+     * Reports invalid or ineffective HTTP settings.
+     *
+     * @param hasKeys whether the node has the cluster's keys, from a file or from the database
+     */
     void check(boolean hasKeys, boolean standalone) {
         if (standalone && values.find(ExtensionKeys.HTTP_PATH).isPresent()) {
             values.problems()

@@ -8,14 +8,14 @@ import io.arewealive.core.settings.types.Origins;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the settings that enable an optional module which this node does not have. */
+/** Finds settings that enable an optional module that is not on this node's class path. */
 public final class MissingModules {
 
     private static final String BACKUP_DIRECTORY = "awa.backup.directory";
 
     private MissingModules() {}
 
-    /** Returns a warning for each such setting that was set for the whole cluster. */
+    /** Returns a warning for each setting that enables a missing module and was set for the whole cluster. */
     public static List<ConfigProblem> enabledByCluster(AwaConfig config) {
         return find(config.texts()).stream()
                 .filter(warning -> warning.origin().equals(Origins.CLUSTER))
@@ -28,7 +28,10 @@ public final class MissingModules {
         }
     }
 
-    /** Returns how to add a module. All of them register in a file of the same name, of which a shaded JAR keeps only one by default. */
+    /**
+     * Returns advice on how to add a missing module. The advice mentions shaded JARs because all modules register in a
+     * {@code META-INF/services} file of the same name, and by default a shaded JAR keeps only one of these files.
+     */
     static String remedy(String name) {
         return "needs the dependency io.arewealive:awa-" + name
                 + "; add it, and in a shaded JAR merge the files in META-INF/services";

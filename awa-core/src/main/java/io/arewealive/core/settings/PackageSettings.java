@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of this node for failover packages.
+ * This node's settings for failover packages.
  *
- * @param scripts the directory of control scripts, each named like its package
- * @param networks the networks whose service addresses this node may assign
- * @param fenceFile the fence agents of the nodes
- * @param watchdog the device for packages that ask for one
+ * @param scripts the directory of the control scripts, each of which has the name of its package
+ * @param networks the networks from which this node may be assigned virtual IP addresses
+ * @param fenceFile the file that specifies the fence agent of each node
+ * @param watchdog the watchdog device, for packages that request a watchdog
  */
 public record PackageSettings(
         Optional<Path> scripts,

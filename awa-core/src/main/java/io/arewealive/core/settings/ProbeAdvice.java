@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds settings of a probe that are valid, but hardly what was meant. They apply to services and checks. */
+/**
+ * Finds probe settings that are valid but probably not what the user meant. Applies to the probes of both services and
+ * checks.
+ */
 public final class ProbeAdvice {
     private static final Set<String> OF_BYTES = Set.of("disk", "memory");
 
     private ProbeAdvice() {}
 
-    /** Returns the warnings for a probe of this type, by the name of the setting. */
+    /** Returns the warnings for a probe of the given type, indexed by setting name. */
     public static Map<String, String> of(String type, PartSettings settings) {
         Map<String, String> warnings = new TreeMap<>();
         for (String part : List.of("min", FormerNames.formerPart("min"))) {
@@ -25,7 +28,10 @@ public final class ProbeAdvice {
         return warnings;
     }
 
-    /** The same for a properties file, in which quotes are part of a value. */
+    /**
+     * Like {@link #of}, but also warns about quotes and trailing comments, which are part of the value in a properties
+     * file.
+     */
     static Map<String, String> ofProperties(String type, PartSettings settings) {
         Map<String, String> warnings = of(type, settings);
         for (String part : List.of("expect", "send", "check")) {

@@ -3,7 +3,10 @@ package io.arewealive.core.settings;
 import io.arewealive.heartbeat.ProbeProvider;
 import java.util.List;
 
-/** The probes that are part of AWA. Found by {@link java.util.ServiceLoader}, because their package depends on this one. */
+/**
+ * The built-in probes. The implementation is loaded with {@link java.util.ServiceLoader}, because the package of the
+ * probes depends on this package.
+ */
 public interface ProbeCatalogue {
 
     /** Returns one provider for each kind of probe. */

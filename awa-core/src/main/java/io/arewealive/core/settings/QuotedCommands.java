@@ -6,7 +6,10 @@ import io.arewealive.core.settings.types.UsualForms;
 import io.arewealive.core.settings.types.ValueTypes;
 import java.io.File;
 
-/** Warns about a command such as {@code start="/bin/echo start web"}, which the shell takes for the name of one program. */
+/**
+ * Warns about a fully quoted command, such as {@code start="/bin/echo start web"}, which the shell treats as a single
+ * program name.
+ */
 final class QuotedCommands {
 
     private QuotedCommands() {}
@@ -30,7 +33,10 @@ final class QuotedCommands {
                 .isPresent();
     }
 
-    /** A variable in the first word may expand to a path with spaces. */
+    /**
+     * Returns true if the command has several words. Returns false if the first word contains a variable or a command
+     * substitution, which may expand to a path with spaces and so justify the quotes.
+     */
     private static boolean hasArguments(String command) {
         return command.matches("[^\\s$`]+\\s.*");
     }

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * A configured receiver of alerts.
+ * The configuration of one alert receiver.
  *
- * @param settings its settings, by the last part of their keys
+ * @param settings the receiver's settings, indexed by the last part of their keys
  */
 public record ReceiverSettings(String name, Map<String, String> settings) implements PartSettings {
 
@@ -82,7 +82,7 @@ public record ReceiverSettings(String name, Map<String, String> settings) implem
         return ListText.split(require("to")).stream().distinct().toList();
     }
 
-    /** Returns the lowest severity that the receiver asks for. */
+    /** Returns the minimum severity of the alerts that are sent to this receiver. */
     public Severity minimum() {
         return find("severity")
                         .filter(Severity.CRITICAL.name()::equalsIgnoreCase)
@@ -91,7 +91,7 @@ public record ReceiverSettings(String name, Map<String, String> settings) implem
                 : Severity.WARNING;
     }
 
-    /** Creates the sender of a receiver of the kind {@code mail}. */
+    /** Creates the mailer for a receiver of the kind {@code mail}. */
     public Mailer mailer(InstantSource clock) {
         return mailer(this, clock);
     }
@@ -105,10 +105,14 @@ public record ReceiverSettings(String name, Map<String, String> settings) implem
         return new Mailer(settings, ListText.split(settings.require("to")), clock);
     }
 
-    /** Reports receivers that cannot be created as problems of their {@code kind}, and settings that have no effect on them as warnings. */
+    /**
+     * Validates the receivers by creating them. A failure is reported as an error on the setting that contains an
+     * invalid address, or otherwise on the receiver's {@code kind} setting. Each setting that the receiver ignores
+     * causes a warning.
+     */
     static void check(SettingValues values) {
         if (!values.problems().errors().isEmpty()) {
-            return; // a setting that is invalid by itself is not reported twice
+            return; // avoids reporting an invalid value twice
         }
         for (ReceiverSettings receiver : of(values.texts())) {
             try {

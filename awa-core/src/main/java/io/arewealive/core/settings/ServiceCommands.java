@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the commands in the settings of a service act on. */
+/**
+ * Analyzes the commands that are configured for a service, to determine which host and which systemd units they affect.
+ */
 public record ServiceCommands(ServiceSettings service) {
     private static final String PROGRAM = "\\s*(?:sudo\\s+(?:-\\S+\\s+)*)?(?:/\\S*/)?";
     private static final Pattern SERVICE_MANAGER =
@@ -25,15 +27,18 @@ public record ServiceCommands(ServiceSettings service) {
             Pattern.compile("(?!.*\\s(?:--user|-M|--machine)).*\\s(?:re)?start(?:\\s.*)?");
     private static final Pattern OTHER_HOST = Pattern.compile("\\s(?:-H|--host)");
 
-    /** The commands that decide whether the service runs. A package that runs it does that alone. */
+    /**
+     * The actions that start or stop the service. Their commands are ignored if a failover package runs the service,
+     * because only the package may start and stop it.
+     */
     private static final List<String> LIFECYCLE = List.of("start", "stop", "restart", "remove");
 
-    /** Returns the package that runs the service. */
+    /** Returns the name of the failover package that runs the service, if any. */
     public Optional<String> packageName() {
         return service.find("package");
     }
 
-    /** Returns the commands that this node runs, by the name of their action. */
+    /** Returns the commands that this node can run for the service, indexed by action name. */
     public Map<String, String> byAction() {
         Map<String, String> commands = new TreeMap<>();
         for (String action : ServiceKeys.actionNames()) {
@@ -44,7 +49,7 @@ public record ServiceCommands(ServiceSettings service) {
         return commands;
     }
 
-    /** Returns the names of the actions that act on the host of this node. */
+    /** Returns the names of the actions that affect only this node's own host. */
     public Set<String> localActions() {
         Set<String> local = new TreeSet<>();
         byAction().forEach((action, line) -> {
@@ -68,9 +73,13 @@ public record ServiceCommands(ServiceSettings service) {
     }
 
     /**
-     * Returns whether its probe finds another program on each host.
+     * Returns true if the probe is host-local, so that each node that runs it examines a different program.
      *
-     * @param examinesOwnHost what the probe itself says. That may be a tunnel, and a command cannot say it
+     * <p>The probe's own answer is not sufficient. A local port may be a tunnel to a single server, which
+     * {@code commands=anywhere} declares. A command probe cannot tell what its command examines, so this method
+     * inspects the command.
+     *
+     * @param examinesOwnHost whether the probe reports that it examines the host on which it runs
      */
     public boolean isProbeLocal(boolean examinesOwnHost) {
         boolean searchesLocally = service.find("command")
@@ -95,20 +104,23 @@ public record ServiceCommands(ServiceSettings service) {
         return byAction().containsKey("restart") || byAction().keySet().containsAll(List.of("start", "stop"));
     }
 
-    /** Returns the systemd units that its commands start or stop, with their suffix. */
+    /** Returns the full names of the systemd units that the service's commands start or stop. */
     public Set<String> units() {
         return LIFECYCLE.stream()
                 .flatMap(action -> unitsIn(byAction().getOrDefault(action, "")).stream())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the units that its commands are certain to start on this host. Unlike {@link #units}, it omits whatever is in doubt. */
+    /**
+     * Returns the units that the service's commands are certain to start on this host. Unlike {@link #units}, this
+     * method omits doubtful cases.
+     */
     public List<String> startedUnits() {
         Set<String> units = new TreeSet<>();
         for (String action : List.of("start", "restart")) {
             String line = byAction().getOrDefault(action, "");
             if (line.contains("||") || (line.matches("(?s).*['\"].*") && !callsServiceManager(line))) {
-                continue; // it has alternatives, or the quoted part may run elsewhere, as with ssh
+                continue; // the command has alternatives, or its quoted part may run on another host, as with ssh
             }
             for (String command : line.split("[;&\n]+", -1)) {
                 if (UNIT_START.matcher(command).matches()) {
@@ -129,12 +141,12 @@ public record ServiceCommands(ServiceSettings service) {
                 : List.of();
     }
 
-    /** Returns the full name of a unit. */
+    /** Returns the full name of a systemd unit, appending {@code .service} if the name has no unit suffix. */
     public static String unit(String name) {
         return name.matches(".*\\.(service|socket|timer|mount|target|path)") ? name : name + ".service";
     }
 
-    /** Reports commands that cannot do what their settings suggest. */
+    /** Reports commands that have no effect, are missing for a repair, or may run on the wrong host. */
     void check(SettingValues values) {
         BiConsumer<String, String> warn = (part, text) ->
                 values.problems().warn(service.prefix() + part, values.origin(service.prefix() + part), text);

@@ -28,11 +28,11 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * A configured service or instance.
+ * The configuration of one monitored service or instance (machine).
  *
- * @param family the prefix of the keys of its kind
- * @param name its name
- * @param settings its settings, by the last part of their keys
+ * @param family the key prefix, which distinguishes services from instances
+ * @param name the name of the service or instance
+ * @param settings the settings, indexed by the last part of their keys
  */
 public record ServiceSettings(String family, String name, Map<String, String> settings) implements PartSettings {
 
@@ -44,7 +44,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         settings = Map.copyOf(settings);
     }
 
-    /** Creates a service. */
+    /** Creates the settings of a service, as opposed to an instance. */
     public ServiceSettings(String name, Map<String, String> said) {
         this(ServiceKeys.SERVICES, name, said);
     }
@@ -65,7 +65,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                 .toList();
     }
 
-    /** Instances have their own keys for the address, and {@code ssh} as the default probe. */
+    /**
+     * Returns the configured instances. For an instance, {@code host} defaults to its {@code ip} setting, and the probe
+     * defaults to {@code ssh}.
+     */
     private static List<ServiceSettings> instances(Map<String, SettingValues.Value> texts) {
         return Families.of(texts, InstanceKeys.INSTANCES).entrySet().stream()
                 .map(each -> {
@@ -78,10 +81,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     }
 
     /**
-     * Creates a service from a command or from the replicated store. It applies to all nodes, so it must not contain secrets or anything
-     * that a node would run.
+     * Creates the settings of a service that is defined by an operator command or in the replicated store. Such a
+     * service applies to all nodes, so it must not contain secrets or anything that a node would execute.
      *
-     * @throws IllegalArgumentException if a setting is invalid; the message names it
+     * @throws IllegalArgumentException if a setting is invalid; the message names the setting
      */
     public static ServiceSettings forAllNodes(String name, Map<String, String> said) {
         Node.requireName(name);
@@ -110,9 +113,9 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     }
 
     /**
-     * Validates a setting of a check, which follows the same rules as that of a service.
+     * Validates a setting of a check against the rules for the service setting of the same name.
      *
-     * @param part the last part of the key; the text of a part that services do not have is not validated
+     * @param part the last part of the key; if services have no such setting, the text is not validated
      * @throws IllegalArgumentException if the text is invalid; the message names the part and the problem
      */
     public static void requireValid(String part, String text) {
@@ -132,7 +135,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         }
     }
 
-    /** Returns a checksum of the settings, except for secrets and those that are valid for one node only. All versions compute the same. */
+    /**
+     * Returns a checksum of the settings, excluding secrets and node-local settings. All AWA versions compute the same
+     * checksum.
+     */
     public String fingerprint() {
         var sum = new CRC32();
         Map<String, String> parts = new TreeMap<>();
@@ -144,7 +150,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                     .isPresent();
             if (isShared) {
                 sum.update((part + "=" + text + "\n").getBytes(UTF_8));
-            } else if (part.equals("replication")) { // the command may differ, but each node needs one
+            } else if (part.equals("replication")) { // the command may differ between nodes, but each node needs one
                 sum.update(part.getBytes(UTF_8));
             }
         });
@@ -169,7 +175,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                 .orElse("127.0.0.1");
     }
 
-    /** Returns the port of a service: its setting, the one in its URL, or the default of Redis. Empty if there is none. */
+    /**
+     * Returns the port of the service: the {@code port} setting, the port in the URL, or the default Redis port for a
+     * Redis probe. Returns an empty string if there is no port.
+     */
     public String port() {
         return find("port")
                 .or(() -> find("url")
@@ -179,7 +188,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                 .orElse(isRedis() ? "6379" : "");
     }
 
-    /** Returns the HTTP URL without its login and query, or else the host and port; empty if these are unknown. */
+    /**
+     * Returns the HTTP URL without its credentials and query, or otherwise {@code host:port}. Returns an empty string
+     * if there is neither an HTTP URL nor a port.
+     */
     public String address() {
         String url = find("url").orElse("");
         if (url.regionMatches(true, 0, "http", 0, 4)) {
@@ -192,7 +204,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return find("probe").equals(Optional.of("redis"));
     }
 
-    /** Returns the providers of probes by kind. One on the class path replaces a built-in one of the same kind. */
+    /**
+     * Returns the probe providers by kind. A provider on the class path replaces the built-in provider of the same
+     * kind.
+     */
     public static Map<String, ProbeProvider> probeProviders() {
         ClassLoader loader = ServiceSettings.class.getClassLoader();
         Map<String, ProbeProvider> providers = new TreeMap<>();
@@ -206,7 +221,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     /**
      * Creates the probe.
      *
-     * @throws IllegalArgumentException if a setting is missing or invalid; the message names it
+     * @throws IllegalArgumentException if a setting is missing or invalid; the message names the setting
      */
     public Probe probe(Map<String, ProbeProvider> providers) {
         return probe(this, providers);
@@ -225,7 +240,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return settings.containsKey("promote") || settings.containsKey("demote");
     }
 
-    /** Replicas that only other nodes know are not visible here, but a promote or demote command implies them. */
+    /**
+     * Warns if a primary that has replicas is restarted automatically. Replicas that are configured only on other nodes
+     * are not visible here, so a promote or demote command also counts as evidence of replicas.
+     */
     private void checkRestartOfPrimary(List<ServiceSettings> all, SettingValues values) {
         if (!hasRole("master") || !new ServiceCommands(this).restarts()) {
             return;
@@ -251,10 +269,10 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return List.of(find("kind").or(() -> find("probe")), find("cluster"));
     }
 
-    /** Returns the names of the settings that only the probe can use. */
+    /** Returns the names of the configured settings that have an effect only if the probe reads them. */
     private List<String> ofProbe() {
         return settings.keySet().stream()
-                .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // for its replication state
+                .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // read for replication
                 .filter(part -> !(part.equals("port") && changesRoles()))
                 .filter(part -> !ServiceKeys.isGeneral(part)
                         && !(family.equals(InstanceKeys.INSTANCES)
@@ -263,11 +281,11 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     }
 
     /**
-     * Reports services whose probe cannot be created as problems of their {@code probe}, and settings that have no effect on it as warnings.
+     * Validates the services and instances by creating their probes. A failure is reported as an error on the
+     * {@code probe} setting, and each setting that the probe ignores causes a warning.
      */
     static void check(SettingValues values) {
-        boolean isValid =
-                values.problems().errors().isEmpty(); // a setting that is invalid by itself is not reported twice
+        boolean isValid = values.problems().errors().isEmpty(); // avoids reporting an invalid value twice
         List<ServiceSettings> services = isValid
                 ? Stream.concat(services(values.texts()).stream(), instances(values.texts()).stream())
                         .toList()

@@ -19,7 +19,10 @@ import java.util.Optional;
 /** Validates combinations of settings. */
 final class SettingRules {
 
-    /** One late and one lost heartbeat must not make a node suspect. */
+    /**
+     * The minimum suspect timeout, in heartbeat intervals. One late heartbeat and one lost heartbeat must not make a
+     * node suspect.
+     */
     private static final int MIN_HEARTBEATS = 3;
 
     private final SettingValues values;
@@ -78,7 +81,10 @@ final class SettingRules {
         }
     }
 
-    /** Returns what follows the advice to set a keystore; empty if the node has no database that could hold the keys. */
+    /**
+     * Returns text that suggests storing the keys in the database, to be appended to the advice to set a keystore.
+     * Returns an empty string if the node does not use database discovery.
+     */
     private static String otherKeySource(Start start) {
         return start.discovery().database()
                 ? ", or awa.discovery.keys=database if anyone who can read the database may join the cluster"

@@ -14,12 +14,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Settings of management interfaces that can be set for all nodes at once. Such a value is stored in the replicated log, encrypted if it is secret,
- * and overrides the node's own. Unlike with {@link ClusterSettings}, a node's own value applies as long as the cluster has none.
+ * Management interface settings that can be set for all nodes at once. A shared value is stored in the replicated log,
+ * encrypted if it is secret, and overrides each node's own value. Unlike with {@link ClusterSettings}, a node's own
+ * value applies as long as the cluster has no value.
  */
 public final class SharedSettings {
 
-    /** Paths are not shared: a node alone decides where it writes. */
+    /**
+     * Matches the keys that can be shared. Paths are excluded, because each node decides for itself where it writes.
+     */
     private static final Pattern KEYS = Pattern.compile("awa\\.snmp\\..*|awa\\.backup\\.(interval|keep)");
 
     private static final String SNMP_BIND = "awa.snmp.bind";
@@ -43,7 +46,10 @@ public final class SharedSettings {
         return KEYS.matcher(key).matches() && Catalogue.find(key).isPresent();
     }
 
-    /** Returns why a shared setting cannot have a value; empty if it can. An empty value removes the setting from the cluster. */
+    /**
+     * Validates a new value for a shared setting. Returns the reason for rejecting the value; empty if the value is
+     * valid. An empty value removes the setting from the cluster.
+     */
     public Optional<String> refusal(String key, String value) {
         if (value.isEmpty()) {
             return Optional.empty();
@@ -69,14 +75,20 @@ public final class SharedSettings {
         return problems.errors().stream().findFirst();
     }
 
-    /** Returns a valid value as it is stored in the log. */
+    /**
+     * Returns the form in which a valid value is stored in the log: encrypted if the setting is secret, otherwise
+     * unchanged.
+     */
     public String stored(String key, String value) {
         return value.isEmpty() || !Catalogue.isSecret(key)
                 ? value
                 : cipher.orElseThrow().encrypt(key, value);
     }
 
-    /** Returns the configuration with the shared settings of the cluster, except those that have {@link #problems}. */
+    /**
+     * Returns the node's configuration with the cluster's shared settings applied. Settings that have {@link #problems}
+     * are skipped.
+     */
     public AwaConfig apply(Map<String, String> cluster) {
         AwaConfig config = own;
         for (Map.Entry<String, String> setting : select(cluster).entrySet()) {
@@ -88,7 +100,7 @@ public final class SharedSettings {
         return config;
     }
 
-    /** Returns the shared settings of the cluster that this node cannot use. */
+    /** Returns a problem for each of the cluster's shared settings that this node cannot decrypt or parse. */
     public List<ConfigProblem> problems(Map<String, String> cluster) {
         return select(cluster).entrySet().stream()
                 .filter(setting -> usable(setting.getKey(), setting.getValue()).isEmpty())

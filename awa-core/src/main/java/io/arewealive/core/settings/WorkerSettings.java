@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A configured worker.
+ * The configuration of one worker.
  *
- * @param name its name
- * @param command the shell command that it runs
- * @param timeout the time limit for the command
+ * @param name the name of the worker
+ * @param command the shell command that the worker runs
+ * @param timeout the timeout for the command
  */
 public record WorkerSettings(String name, String command, Duration timeout) {
 

@@ -35,15 +35,18 @@ public final class Catalogue {
     /** Environment variables of the start script, which are not settings. */
     private static final Set<String> SCRIPT_VARIABLES = Set.of("AWA_HOME", "AWA_JAVA_OPTS", "AWA_CDS");
 
-    /** Settings of earlier versions that no longer have an effect. */
+    /** Settings that earlier versions supported and that this version accepts but ignores. */
     private static final Set<String> RETIRED = Set.of("awa.connect.timeout", "awa.status.timeout");
 
     private static final int MAX_EDIT_DISTANCE = 2;
 
-    /** Only this many characters of a key are compared with known names, which are less than half as long. */
+    /**
+     * The maximum number of characters of a key that are compared with the known keys. Known keys are less than half as
+     * long.
+     */
     private static final int MAX_COMPARED_LENGTH = 100;
 
-    /** A system property of the start script, which is not a setting either. */
+    /** A system property of the start script, which is not a setting. */
     private static final String SCRIPT_PROPERTY = "awa.home";
 
     private Catalogue() {}
@@ -53,7 +56,7 @@ public final class Catalogue {
         return ALL;
     }
 
-    /** Returns all settings, and then those that have been renamed under their former names. */
+    /** Returns all settings, followed by a copy of each renamed setting under its former name. */
     public static Stream<KeySpec<?>> withFormerNames() {
         return Stream.concat(ALL.stream(), ALL.stream().flatMap(spec -> spec.formerly().stream()));
     }
@@ -64,14 +67,14 @@ public final class Catalogue {
         return ALL.stream().filter(spec -> spec.covers(current)).findFirst();
     }
 
-    /** Returns a value in the documented notation, in which it is also stored in the log. */
+    /** Converts a value to the documented notation, which is also the notation that is stored in the log. */
     public static String normalize(String key, String text) {
         return find(key).map(spec -> spec.type().normalizer().apply(text)).orElse(text);
     }
 
     /**
-     * Returns the setting that a key in a file refers to, which may also be written as an environment variable or in capitals; otherwise
-     * the key itself.
+     * Returns the setting that a key in a file refers to. The key may also be written in uppercase or as an environment
+     * variable name. An unknown key is returned unchanged.
      */
     public static String resolveKey(String key) {
         if (find(key).isPresent()) {
@@ -82,7 +85,7 @@ public final class Catalogue {
         return keyOfVariable(upper).orElse(find(lower).isPresent() ? lower : key);
     }
 
-    /** Returns whether this is a setting of an earlier version that no longer has an effect. */
+    /** Returns true if the key is a setting of an earlier version that this version ignores. */
     public static boolean isRetired(String key) {
         return RETIRED.contains(key);
     }
@@ -112,7 +115,7 @@ public final class Catalogue {
         return property.equals(SCRIPT_PROPERTY);
     }
 
-    /** Returns the known key with the smallest edit distance. */
+    /** Returns the known key with the smallest edit distance to the given key. */
     public static String nearest(String key) {
         String compared = key.substring(0, Math.min(key.length(), MAX_COMPARED_LENGTH));
         return ALL.stream()
@@ -121,7 +124,10 @@ public final class Catalogue {
                 .orElseThrow();
     }
 
-    /** Returns the known key of which this one is probably a misspelling, with an edit distance of at most {@link #MAX_EDIT_DISTANCE}. */
+    /**
+     * Returns the known key that was probably meant by a misspelled key; empty if no known key is within an edit
+     * distance of {@link #MAX_EDIT_DISTANCE}.
+     */
     public static Optional<String> findMisspelled(String key) {
         String written = key.toLowerCase(Locale.ROOT).replace('_', '.');
         return Optional.of(nearest(written))

@@ -6,7 +6,7 @@ import io.arewealive.core.storage.pool.HostConnections;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of instances that have no fixed addresses. */
+/** The discovery settings, with which instances that have no fixed addresses find each other. */
 public final class DiscoveryKeys {
     public static final KeySpec<Method> METHOD = KeySpec.of(
                     "awa.discovery",

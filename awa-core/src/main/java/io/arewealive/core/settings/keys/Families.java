@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Groups the settings of families such as {@code awa.services.NAME.url}. */
+/** Groups the settings of a family, such as {@code awa.services.NAME.url}, by {@code NAME}. */
 public final class Families {
 
     private Families() {}
 
-    /** Returns the settings below a prefix by name, each by the last part of its key. */
+    /** Returns the settings below a prefix, indexed first by {@code NAME} and then by the last part of the key. */
     public static SortedMap<String, Map<String, String>> of(Map<String, SettingValues.Value> texts, String prefix) {
         SortedMap<String, Map<String, String>> byName = new TreeMap<>();
         texts.forEach((key, value) -> {

@@ -3,10 +3,16 @@ package io.arewealive.core.settings.keys;
 import java.util.List;
 import java.util.function.Function;
 
-/** The settings that have been renamed. Their former names are accepted wherever the current ones are. */
+/**
+ * Maps between the former and current names of renamed settings. A former name is accepted wherever the current name
+ * is.
+ */
 public final class FormerNames {
 
-    /** A key, or all keys that begin with it and a dot. */
+    /**
+     * The former and current form of a key prefix or of the last part of a key. A prefix matches the key itself and all
+     * keys below it.
+     */
     private record Renamed(String former, String current) {}
 
     private static final List<Renamed> PREFIXES = List.of(
@@ -14,17 +20,17 @@ public final class FormerNames {
             new Renamed("awa.drivers", "awa.hooks"),
             new Renamed("awa.instances", "awa.machines"));
 
-    /** The last parts of the keys of services. Checks have fields of the same names. */
+    /** The renamed last parts of service keys. Checks have fields with the same names. */
     private static final List<Renamed> PARTS = List.of(new Renamed("least", "min"), new Renamed("most", "max"));
 
     private FormerNames() {}
 
-    /** Returns the current name of a key, which is the key itself unless it is a former one. */
+    /** Returns the current name of a key, or the key itself if it is not a former name. */
     public static String current(String key) {
         return rename(key, Renamed::former, Renamed::current);
     }
 
-    /** Returns the former name of a key, which is the key itself unless it has been renamed. */
+    /** Returns the former name of a key, or the key itself if it has not been renamed. */
     public static String former(String key) {
         return rename(key, Renamed::current, Renamed::former);
     }

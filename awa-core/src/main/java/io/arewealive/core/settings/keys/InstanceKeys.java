@@ -4,7 +4,7 @@ import io.arewealive.core.settings.types.ValueTypes;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of instances, on which services run. */
+/** The settings of instances, which are the machines on which services run. */
 public final class InstanceKeys {
 
     public static final String INSTANCES = "awa.machines.";

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param secret whether the value is masked wherever it is shown
  * @param clusterWide whether the setting is stored in the replicated log and is the same on all nodes
  * @param usedBy the module that reads the setting
- * @param description one or two sentences
+ * @param description the documentation of the setting, in one or two sentences
  * @param <T> the type of the value
  */
 public record KeySpec<T>(
@@ -39,7 +39,10 @@ public record KeySpec<T>(
         return new KeySpec<>(name, type, Optional.of(text), text, secret, clusterWide, usedBy, description);
     }
 
-    /** Describes a default that the user of the setting applies. This text is only shown. */
+    /**
+     * Returns a copy with a default that is only documented. The code that reads the setting must apply the default
+     * itself.
+     */
     KeySpec<T> documentedDefault(String note) {
         return new KeySpec<>(name, type, Optional.empty(), note, secret, clusterWide, usedBy, description);
     }
@@ -65,7 +68,7 @@ public record KeySpec<T>(
                         former, type, defaultText, defaultNote, secret, clusterWide, usedBy, description));
     }
 
-    /** Returns whether this is a family: one setting for each name in place of {@code NAME}. */
+    /** Returns true if this is a family of settings, in which {@code NAME} stands for a name that the user chooses. */
     public boolean isFamily() {
         return name.contains(FAMILY_MARK);
     }
@@ -84,7 +87,10 @@ public record KeySpec<T>(
                 : name.equals(key);
     }
 
-    /** Returns the key that an environment variable sets. In a family, the name is converted to lower case. */
+    /**
+     * Returns the key that an environment variable sets; empty if the variable does not match this specification. In a
+     * family, the {@code NAME} part is converted to lowercase.
+     */
     Optional<String> keyOfVariable(String variable) {
         if (!isFamily()) {
             return variable.equals(environmentName()) ? Optional.of(name) : Optional.empty();
@@ -99,7 +105,10 @@ public record KeySpec<T>(
         return type.print(type.parse(text));
     }
 
-    /** Returns the part of a text that its template has {@code NAME} for. */
+    /**
+     * Returns the part of the text that corresponds to {@code NAME} in the template; empty if the text does not match
+     * the template.
+     */
     private static Optional<String> placeholderValue(String template, String text) {
         int prefixLength = template.indexOf(PLACEHOLDER);
         int suffixLength = template.length() - prefixLength - PLACEHOLDER.length();

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The settings of a component, which records those that the component reads while it is created. A setting that it does not read has no
- * effect, even if other components of the same family have one with this name.
+ * Wraps the settings of a component, and records which settings the component reads while it is created. An unread
+ * setting has no effect on this component, even if other components of the same family use it.
  */
 public final class ReadSettings implements PartSettings {
 
@@ -36,7 +36,7 @@ public final class ReadSettings implements PartSettings {
         return settings.find(key);
     }
 
-    /** Returns those of the given settings that were not read, sorted. */
+    /** Returns the given settings that were not read, in sorted order. */
     List<String> unread(Collection<String> given) {
         return given.stream().filter(key -> !read.contains(key)).sorted().toList();
     }

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of the receivers of alerts. */
+/** The settings of alert receivers. */
 public final class ReceiverKeys {
 
-    /** How a receiver gets its alerts. */
+    /** How alerts are delivered to a receiver. */
     public enum Kind {
         WEBHOOK,
         MAIL,
         HEARTBEAT
     }
 
-    /** The request body of a webhook. */
+    /** The format of a webhook's request body. */
     public enum Format {
         AWA,
         SLACK,

@@ -176,7 +176,7 @@ public final class ServiceKeys {
         ANYWHERE
     }
 
-    /** One for each {@code ActionType}. */
+    /** The command settings, one for each {@code ActionType}. */
     private static final List<KeySpec<?>> ACTIONS = List.of(
             action(
                     "start",
@@ -207,7 +207,7 @@ public final class ServiceKeys {
                     ACTIONS.stream())
             .toList();
 
-    /** Settings that apply to a service whatever its probe is. */
+    /** Settings that apply to every service, regardless of its probe. */
     private static final List<KeySpec<?>> GENERAL = Stream.concat(
                     Stream.of(
                             PROBE,
@@ -230,7 +230,9 @@ public final class ServiceKeys {
 
     private ServiceKeys() {}
 
-    /** Returns whether a setting, given by the last part of its key, applies whatever the probe is. */
+    /**
+     * Returns true if a setting, given by the last part of its key, applies to every service regardless of its probe.
+     */
     public static boolean isGeneral(String part) {
         return GENERAL.stream().anyMatch(spec -> spec.name().endsWith("." + part));
     }

@@ -39,7 +39,10 @@ public final class SettingTexts {
                 .orElse(Origins.DEFAULT);
     }
 
-    /** Each setting has the name under which it was set, which is the one that its users look for. */
+    /**
+     * Returns all settings for display, ordered by key and with secrets masked. A renamed setting is listed under the
+     * name with which it was set, because users look for that name.
+     */
     public List<Setting> settings() {
         return byKey.entrySet().stream()
                 .flatMap(entry ->
@@ -72,7 +75,7 @@ public final class SettingTexts {
 
     private static Setting setting(KeySpec<?> spec, String key, SettingValues.Value value) {
         boolean mayContainSecret =
-                value.hidden() && spec.type().free(); // a shell command that may contain a password from a file
+                value.hidden() && spec.type().free(); // such as a shell command with a password from a file
         String shown = spec.secret() || mayContainSecret ? Masking.MASK : Masking.inUrl(value.text());
         return new Setting(
                 value.hasFormerName() ? FormerNames.former(key) : key,

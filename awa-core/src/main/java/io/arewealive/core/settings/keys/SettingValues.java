@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The effective values of the settings by key, as text with origin, and their parsed form. */
+/** Holds the effective text and origin of each setting, and parses the texts on demand. */
 public final class SettingValues {
 
     private final Map<String, Value> texts;
@@ -23,8 +23,8 @@ public final class SettingValues {
      *
      * @param text the effective text
      * @param origin the file, option or variable that contains the text
-     * @param hidden whether the text may be a secret, so that error messages must not contain it
-     * @param hasFormerName whether it was set under the former name of its key
+     * @param hidden whether the text may be a secret, in which case error messages must not contain it
+     * @param hasFormerName whether the value was set under the former name of its key
      */
     public record Value(String text, String origin, boolean hidden, boolean hasFormerName) {
 
@@ -44,7 +44,7 @@ public final class SettingValues {
         return find(spec).orElseGet(() -> spec.type().parse(defaultValue));
     }
 
-    /** As {@link #get}, with a computed default. */
+    /** Like {@link #get(KeySpec)}, but with a default that the caller has computed. */
     public <T> T get(KeySpec<T> spec, String origin, T defaultValue) {
         texts.putIfAbsent(spec.name(), new Value(spec.type().print(defaultValue), origin));
         return find(spec).orElse(defaultValue);

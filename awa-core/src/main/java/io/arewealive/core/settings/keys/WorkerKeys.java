@@ -4,7 +4,7 @@ import io.arewealive.core.settings.types.ValueTypes;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of workers: commands that are run when services have changed. */
+/** The settings of workers, which are commands that run when services change. */
 public final class WorkerKeys {
 
     public static final String WORKERS = "awa.workers.";

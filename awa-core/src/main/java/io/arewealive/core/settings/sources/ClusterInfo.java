@@ -26,9 +26,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads the file {@code cluster_info.json} with {@code my_name}, {@code my_host} and {@code my_port}; the port may be a string or a number.
+ * Reads the file {@code cluster_info.json}, which contains {@code my_name}, {@code my_host} and {@code my_port}. The
+ * port may be a string or a number.
  *
- * <p>Other members are ignored, except that a warning is given for those that look like a misspelling of one of these.
+ * <p>Other JSON members are ignored, but a member that looks like a misspelling of these names causes a warning.
  */
 public final class ClusterInfo {
 
@@ -51,9 +52,10 @@ public final class ClusterInfo {
     }
 
     /**
-     * Returns the settings of the file in a directory, by their keys; none if there is no such file.
+     * Returns the settings in the {@code cluster_info.json} file of a directory, indexed by key; an empty map if the
+     * file does not exist.
      *
-     * @throws io.arewealive.config.ConfigException if it is invalid
+     * @throws io.arewealive.config.ConfigException if the file is invalid
      */
     public static Map<String, String> settingsIn(Path directory) {
         var problems = new ConfigProblems();
@@ -106,7 +108,10 @@ public final class ClusterInfo {
         }
     }
 
-    /** Also accepts UTF-16 without a byte order mark, as JSON parsers do, and other encodings in members that are ignored. */
+    /**
+     * Decodes the file. Also accepts UTF-16 without a byte order mark, as JSON parsers do, and tolerates other
+     * encodings in members that are ignored.
+     */
     private String decode(byte[] bytes) {
         if (SmallFile.isText(bytes)) {
             return SmallFile.lenientText(bytes);
@@ -118,7 +123,7 @@ public final class ClusterInfo {
         return SmallFile.lenientText(bytes);
     }
 
-    /** Reports members that occur more than once, of which a JSON parser would silently keep the last. */
+    /** Warns about duplicate members, because a JSON parser silently keeps only the last one. */
     private void warnAboutRepeated(String text) {
         Set<String> names = new HashSet<>();
         int depth = 0;
@@ -188,7 +193,7 @@ public final class ClusterInfo {
                 : Optional.empty();
     }
 
-    /** The file does not support variables, so a dollar sign is escaped. */
+    /** Escapes anything that looks like a variable, because this file does not support variables. */
     private static String escapeVariables(String text) {
         return text.replace("${", "$${");
     }

@@ -29,7 +29,10 @@ final class CommonsReader {
     private final ImmutableConfiguration root;
     private final ConfigProblems problems;
 
-    /** Takes an {@link ImmutableConfiguration} as an object, so that the caller can be loaded without the library. */
+    /**
+     * Creates a reader. The {@link ImmutableConfiguration} is passed as an {@code Object}, so that the calling class
+     * can be loaded without the library.
+     */
     CommonsReader(Object configuration, ConfigProblems problems) {
         this.root = (ImmutableConfiguration) configuration;
         this.problems = problems;
@@ -61,8 +64,9 @@ final class CommonsReader {
     }
 
     /**
-     * Reads the parts of a composite one by one, so that messages name the part, and the first part wins even if the parts spell a key
-     * differently. A subclass is read as a whole, because it may change the values of its parts.
+     * Adds a configuration to the list of sources. A {@code CompositeConfiguration} is split into its parts, so that
+     * messages can name the part, and so that the first part wins even if the parts spell a key differently. A subclass
+     * is read as a whole, because it may change the values of its parts.
      */
     private void addSources(ImmutableConfiguration configuration, List<HostSource> sources) {
         if (configuration.getClass().equals(CompositeConfiguration.class)) {
@@ -72,7 +76,10 @@ final class CommonsReader {
         }
     }
 
-    /** Also listens for errors, because a {@code DatabaseConfiguration} throws no exception if its database fails, and appears empty. */
+    /**
+     * Reads one source; empty if reading fails, which is reported as a problem. Error events also count as failures,
+     * because a {@code DatabaseConfiguration} whose database fails throws no exception and appears empty.
+     */
     private Optional<HostSource> read(ImmutableConfiguration source) {
         List<Throwable> failures = new CopyOnWriteArrayList<>();
         EventListener<ConfigurationErrorEvent> listener = event -> failures.add(event.getCause());
@@ -102,7 +109,8 @@ final class CommonsReader {
         for (Iterator<String> keys = source.getKeys(); keys.hasNext(); ) {
             String key = keys.next();
             if (HostSource.isForAwa(key)) {
-                // Not getString, which returns only the first value of a list, and does not support ${file:PATH}.
+                // Use getProperty, because getString returns only the first value of a list and does not support
+                // ${file:PATH}.
                 Object value = source.getProperty(key);
                 if (value != null) {
                     values.put(key, textsOf(value));
@@ -148,7 +156,10 @@ final class CommonsReader {
         return parts;
     }
 
-    /** Returns the class name, and not {@code toString()}, which may list all values including the secrets. */
+    /**
+     * Returns the class name for use in messages. {@code toString()} is not used, because it may list all values,
+     * including secrets.
+     */
     private static String nameOf(ImmutableConfiguration configuration) {
         Class<?> type = configuration.getClass();
         return type.isAnonymousClass() || Proxy.isProxyClass(type) ? "Configuration" : type.getSimpleName();

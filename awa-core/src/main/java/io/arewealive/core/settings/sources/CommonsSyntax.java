@@ -16,7 +16,7 @@ final class CommonsSyntax implements PropertySyntax {
         }
     }
 
-    /** Records the line on which each key begins. */
+    /** A properties reader that records the line on which the current property begins. */
     private static final class LineNumberingReader extends PropertiesConfiguration.PropertiesReader {
         private int first;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Reads the settings among environment variables, such as {@code AWA_NODE_NAME} for {@code awa.node.name}. */
+/** Reads settings from environment variables, such as {@code AWA_NODE_NAME} for {@code awa.node.name}. */
 final class EnvironmentSettings {
 
     private final Map<String, String> environment;

@@ -28,7 +28,7 @@ final class HostConfiguration {
         List<HostSource> sources = reader.sources();
         List<SettingsLayer> layers = new ArrayList<>();
         for (HostSource source : sources) {
-            // As on a server, an environment variable overrides the dotted key.
+            // As in the launcher, an environment variable overrides the dotted key.
             layers.add(source.environmentVariables(problems));
             layers.add(source.dottedKeys(problems).withVariables(reader::valueOf));
         }
@@ -46,7 +46,10 @@ final class HostConfiguration {
         }
     }
 
-    /** Explains why a configuration has no effect if it is the result of {@code subset("awa")}, or an XML file whose root is {@code awa}. */
+    /**
+     * Warns if a source contains a setting without the {@code awa.} prefix. This happens if the application passes the
+     * result of {@code subset("awa")}, or an XML file whose root element is {@code awa}.
+     */
     private static void warnAboutMissingPrefix(HostSource source, ConfigProblems problems) {
         Optional<String> key = source.settingWithoutPrefix();
         if (key.isPresent()) {

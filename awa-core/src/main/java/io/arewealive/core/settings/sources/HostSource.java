@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The content of one source in the host application's Commons Configuration, and its translation into settings.
+ * The content of one source in the host application's Commons Configuration. Converts this content into settings.
  *
  * @param name the name of the source in messages, such as {@code XMLConfiguration}
- * @param values the values of the keys that are {@linkplain #isForAwa meant for AWA}, by the key that the source uses
+ * @param values the values of the keys that are {@linkplain #isForAwa meant for AWA}, indexed by the key as written in
+ *     the source
  * @param otherKeys the application's own keys
  */
 record HostSource(String name, Map<String, List<String>> values, List<String> otherKeys) {
@@ -68,7 +69,10 @@ record HostSource(String name, Map<String, List<String>> values, List<String> ot
         return SettingsLayer.of(texts, key -> origins.getOrDefault(key, name));
     }
 
-    /** Returns one of the other keys that would be a setting if it began with {@code awa.}. */
+    /**
+     * Returns one of the application's own keys that would be a setting if it had the prefix {@code awa.}; empty if
+     * there is no such key.
+     */
     Optional<String> settingWithoutPrefix() {
         return otherKeys.stream()
                 .map(HostSource::dotted)
@@ -77,8 +81,9 @@ record HostSource(String name, Map<String, List<String>> values, List<String> ot
     }
 
     /**
-     * Returns the values of a key as one text. Only the values of a list are joined: a list delimiter may have split a password or a
-     * command, whose spaces are then lost.
+     * Returns the values of a key as a single string. Multiple values are joined only for a list setting, and are an
+     * error for any other setting: a list delimiter may have split a password or a command, and joining the parts would
+     * not restore the spaces.
      */
     private static String text(String key, String origin, List<String> all, ConfigProblems problems) {
         if (all.size() > 1 && Catalogue.find(key).isPresent()) {

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads properties with the JDK, in the dialect of Commons Configuration: lines are trimmed, a comment may interrupt a continued line, and a
- * backslash before an ordinary character remains.
+ * Parses properties with the JDK, but in the dialect of Commons Configuration: lines are trimmed, a comment may
+ * interrupt a continued line, and a backslash before an ordinary character is kept.
  */
 final class JdkSyntax implements PropertySyntax {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.?)", Pattern.DOTALL);

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The name, address and other identity settings of a node at its previous start. A node in a cluster keeps them unless they are set to
- * something else.
+ * The name, address and other identity settings that a node had at its previous startup. A node that belongs to a
+ * cluster keeps these values unless different values are configured.
  *
- * @param previousValues by key
+ * @param previousValues the stored values, indexed by key
  */
 public record PreviousStart(Map<String, String> previousValues) {
 
@@ -28,7 +28,7 @@ public record PreviousStart(Map<String, String> previousValues) {
         return new PreviousStart(directory.map(LastStart::read).orElse(Map.of()));
     }
 
-    /** Sets the values that are not set now. */
+    /** Fills in the previous value of each identity setting that is not currently configured. */
     public void fill(SettingValues values) {
         for (KeySpec<?> spec : STORED_KEYS) {
             Optional.ofNullable(previousValues.get(spec.name()))
@@ -37,13 +37,14 @@ public record PreviousStart(Map<String, String> previousValues) {
         }
     }
 
-    /** Returns the host name; a machine that has no name yet is given the previous one. */
+    /** Returns the current host name, or the previous host name if the machine has no name yet. */
     public String hostName(String now) {
         return now.equals(OwnName.NONE) ? previousValues.getOrDefault(LastStart.HOST, now) : now;
     }
 
     /**
-     * Returns the values to store for the next start. The node name is stored even if it is the default, because the host name may change.
+     * Returns the values to store for the next startup. The node name is stored even if it is the default, because the
+     * host name may change.
      */
     public static Map<String, String> of(SettingTexts texts) {
         Map<String, String> said = new TreeMap<>();
@@ -61,7 +62,7 @@ public record PreviousStart(Map<String, String> previousValues) {
         try {
             return !spec.canonical(text).isEmpty();
         } catch (IllegalArgumentException e) {
-            return false; // another version wrote it
+            return false; // the value was written by another version
         }
     }
 }

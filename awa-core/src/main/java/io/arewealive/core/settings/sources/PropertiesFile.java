@@ -22,14 +22,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A {@code .properties} file in UTF-8, which records the line of each key. */
+/** Reads a {@code .properties} file in UTF-8, and records the line number of each key. */
 final class PropertiesFile {
 
     private static final int MAX_BYTES = 1 << 20;
     private static final String WHOLE_FILE = "file";
     private static final List<String> INCLUDES = List.of("include", "includeoptional");
 
-    /** Settings whose relative paths start from the directory of the file that contains them. */
+    /** Settings whose relative paths are resolved against the directory of the configuration file. */
     private static final Set<String> PATHS = Set.of(Keys.KEYSTORE.name(), ExtensionKeys.JMX_TRUST.name());
 
     private final Path file;
@@ -102,8 +102,9 @@ final class PropertiesFile {
     }
 
     /**
-     * Returns whether only other spellings set a key, and more than once. Earlier versions ignored all such lines, so a file with them must
-     * still be accepted.
+     * Warns and returns true if a key is set more than once. The caller uses this method only for keys that appear
+     * solely in alternative spellings, such as {@code AWA_NODE_NAME}. Such duplicates are ignored instead of rejected,
+     * because earlier versions ignored all lines in these spellings and their files must remain valid.
      */
     private boolean isAmbiguous(String key, Map<String, List<String>> texts, Map<String, String> places) {
         boolean isRepeated = texts.getOrDefault(key, List.of()).size() > 1;
@@ -124,7 +125,8 @@ final class PropertiesFile {
         private static final Set<String> SHELLS = Set.of("export", "set", "$env");
 
         /**
-         * Creates a line. Also accepts the syntax of shells: {@code export NAME=VALUE}, {@code set NAME=VALUE} and {@code $env:NAME=VALUE}.
+         * Creates a line. Also accepts shell syntax: {@code export NAME=VALUE}, {@code set NAME=VALUE} and
+         * {@code $env:NAME=VALUE}.
          */
         static Line of(String key, String text) {
             Matcher exported = ASSIGNMENT.matcher(text);
@@ -134,7 +136,10 @@ final class PropertiesFile {
         }
     }
 
-    /** Makes relative paths start from the directory of this file, independent of the working directory. */
+    /**
+     * Returns the line's value with relative paths resolved against the directory of this file, so that they do not
+     * depend on the working directory.
+     */
     private String anchored(Line line) {
         String key = line.key();
         String text = line.text();
@@ -182,7 +187,7 @@ final class PropertiesFile {
             return byKey.containsKey(key);
         }
 
-        /** Returns the line of one of several values of a key, as a suffix for the file name. */
+        /** Returns {@code :LINE} for the occurrence of a key with the given index, to be appended to the file name. */
         String suffix(String key, int value) {
             List<Integer> all = byKey.getOrDefault(key, List.of());
             return value < all.size() ? ":" + all.get(value) : suffix(key);

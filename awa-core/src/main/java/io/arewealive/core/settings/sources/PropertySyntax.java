@@ -2,7 +2,7 @@ package io.arewealive.core.settings.sources;
 
 import java.io.IOException;
 
-/** Reads the syntax of {@code .properties} files. */
+/** A parser for {@code .properties} files. */
 interface PropertySyntax {
 
     /** Receives a property, and the number of the line on which it begins. */
@@ -11,13 +11,16 @@ interface PropertySyntax {
     }
 
     /**
-     * Reports the properties in the order of the text.
+     * Passes each property to the listener, in the order in which the properties appear in the text.
      *
-     * @throws IOException at an invalid escape sequence
+     * @throws IOException if the text contains an invalid escape sequence
      */
     void parse(String text, Listener listener) throws IOException;
 
-    /** Returns Commons Configuration if it works on this class path. Its dependencies conflict with those of many applications, so it is optional. */
+    /**
+     * Returns the Commons Configuration parser if it works on this class path, and otherwise the JDK parser. The
+     * library is optional, because its dependencies conflict with the dependencies of many applications.
+     */
     static PropertySyntax available() {
         try {
             var library = new CommonsSyntax();

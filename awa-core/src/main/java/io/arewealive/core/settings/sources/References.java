@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds variables in texts, before they are replaced. */
+/** Finds variable references, such as {@code ${file:PATH}}, in values whose variables have not been replaced yet. */
 final class References {
 
     private static final Pattern ANY = Pattern.compile("(?<!\\$)\\$\\{[^}]*}");
@@ -18,7 +18,8 @@ final class References {
     private References() {}
 
     /**
-     * Removes quotes around a text that consists of one variable. They are common in shells, and a value from elsewhere does not need them.
+     * Removes the quotes around a value that consists of a single variable. Such quotes are a common habit from shell
+     * scripts, and are not meant to be part of the value.
      */
     static String unquoted(String text) {
         Matcher quoted = QUOTED.matcher(text);
@@ -38,13 +39,13 @@ final class References {
             try {
                 files.add(directory.resolve(matcher.group(1)));
             } catch (InvalidPathException e) {
-                // reported when the file is read
+                // The invalid path is reported when the file is read.
             }
         }
         return files;
     }
 
-    /** Replaces relative paths in {@code ${file:PATH}} by paths relative to the directory of the file that contains the text. */
+    /** Resolves each relative path in {@code ${file:PATH}} against the directory of the file that contains the text. */
     static String anchored(String text, Path file) {
         return FILE.matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement("${file:" + beside(file, match.group(1)) + "}"));

@@ -20,8 +20,8 @@ import java.util.Set;
 /**
  * Checks that other users cannot read files that contain secrets.
  *
- * <p>The mode must be 0600, or 0640 for a file that belongs to root, which is how distribution packages install them. On Windows, an ACL that
- * admits other users causes a warning instead of an error.
+ * <p>The mode must be 0600, or 0640 for a file that belongs to root, which is how distribution packages install these
+ * files. On Windows, an ACL that grants access to other users causes a warning instead of an error.
  */
 public final class SecretFiles {
 
@@ -30,7 +30,7 @@ public final class SecretFiles {
 
     private final Map<Path, Use> files = new LinkedHashMap<>();
 
-    /** The setting that refers to the file or is in it, and the origin of the setting. */
+    /** The key and origin of the secret setting that refers to a file or is defined in the file. */
     private record Use(String key, String origin) {}
 
     public void add(String key, String origin, Path file) {
@@ -50,7 +50,8 @@ public final class SecretFiles {
                     problems.error(use.key(), use.origin(), describeProblem(file, attributes.permissions(), owner));
                 }
             } catch (UnsupportedOperationException | IOException e) {
-                // no modes, or no such file, which is reported when the file is read
+                // The file system has no POSIX permissions, or the file is missing, which is reported when the file is
+                // read.
             }
         });
     }

@@ -7,13 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds secrets that also occur in settings that are not secret, where they would be shown. */
+/** Finds secrets that also occur in non-secret settings, whose values are shown unmasked. */
 final class SecretLeaks {
 
-    /** Shorter texts may be ordinary words that also occur elsewhere. */
+    /**
+     * The minimum length of a secret that is checked. A shorter secret may be an ordinary word that also occurs
+     * elsewhere.
+     */
     private static final int MIN_LENGTH = 8;
 
-    /** A secret of this length does not occur in another text by chance. */
+    /**
+     * The minimum length of a secret that is also searched for as a substring. A secret this long does not occur in
+     * another value by chance.
+     */
     private static final int MIN_CONTAINED_LENGTH = 16;
 
     private final ConfigProblems problems;
@@ -22,7 +28,9 @@ final class SecretLeaks {
         this.problems = problems;
     }
 
-    /** Removes such settings, so that no other message can contain them, and reports them. */
+    /**
+     * Reports each setting that exposes a secret, and removes the setting so that no other message can quote its value.
+     */
     void removeLeaks(Map<String, SettingValues.Value> texts) {
         Set<String> secrets = texts.entrySet().stream()
                 .filter(entry -> Catalogue.isSecret(entry.getKey()))

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 /**
  * Recognizes the environment variables that Kubernetes sets in every container for each service of its namespace.
  *
- * <p>For a service named {@code awa-jmx}, these are {@code AWA_JMX_PORT=tcp://10.96.3.4:7091} and several others. Some have the names of
- * AWA settings, but none of them is meant as one.
+ * <p>For a service named {@code awa-jmx}, these are {@code AWA_JMX_PORT=tcp://10.96.3.4:7091} and several others. Some
+ * of these variables have the names of AWA settings, but none is meant as a setting.
  */
 record ServiceLinks(Map<String, String> environment) {
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * The settings of one source.
  *
  * @param texts the values of each key; more than one if the source repeats the key
- * @param origins the position of a key in the source, such as {@code awa.properties:3}
- * @param file the source, if it is a configuration file
- * @param variables resolves the variables that the source defines itself, such as the keys of the application
+ * @param origins returns the position of a key in the source, such as {@code awa.properties:3}
+ * @param file the path of the source, if it is a configuration file
+ * @param variables resolves the variables that the source itself defines, such as the application's own keys
  */
 record SettingsLayer(
         Map<String, List<String>> texts,
@@ -58,7 +58,7 @@ record SettingsLayer(
         return texts.containsKey(key);
     }
 
-    /** Returns the value with its variables not yet replaced; an empty text if the key is not set. */
+    /** Returns the value before variable substitution; an empty string if the key is not set. */
     String raw(String key) {
         return texts.getOrDefault(key, List.of("")).get(0);
     }
@@ -67,7 +67,10 @@ record SettingsLayer(
         return origins.apply(key);
     }
 
-    /** Returns the name under which this source sets a key, the current one if it has both. */
+    /**
+     * Returns the name, current or former, under which this source sets a key. The current name wins if the source has
+     * both.
+     */
     Optional<String> nameOf(String key) {
         return Stream.of(FormerNames.current(key), FormerNames.former(key))
                 .filter(this::has)

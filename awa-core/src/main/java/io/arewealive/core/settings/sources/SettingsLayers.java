@@ -21,9 +21,9 @@ import java.util.TreeMap;
 /**
  * Reads all sources of settings, in descending order of precedence.
  *
- * <p>For the launcher these are options, system properties, environment variables, files and {@code cluster_info.json}. An embedded node
- * uses only the settings of its builder, the application's Commons Configuration and the file that these name, because anything else on
- * the machine is meant for other programs.
+ * <p>For the launcher, the sources are options, system properties, environment variables, files and
+ * {@code cluster_info.json}. An embedded node uses only its builder, the application's Commons Configuration, and a
+ * configuration file that either of these specifies, because anything else on the machine is meant for other programs.
  */
 public final class SettingsLayers {
 
@@ -59,8 +59,8 @@ public final class SettingsLayers {
     }
 
     /**
-     * Returns all files in descending order of precedence, each once. The file that {@code awa init} created for the whole cluster lies
-     * next to the named file.
+     * Returns the configuration files in descending order of precedence, without duplicates. The cluster-wide file that
+     * {@code awa init} creates is expected next to the file given in {@code awa.config}.
      */
     private Set<Path> files(Optional<Path> named) {
         Set<Path> files = new LinkedHashSet<>();
@@ -96,7 +96,10 @@ public final class SettingsLayers {
         return layer;
     }
 
-    /** Rejects secrets in system properties, because those of the launcher are part of its command line. */
+    /**
+     * Rejects a literal secret in a system property, because the launcher's system properties are visible in its
+     * command line.
+     */
     private void rejectOnCommandLine(SettingsLayer layer, String key) {
         if (Catalogue.isSecret(key) && !References.isIn(layer.raw(key))) {
             problems.error(

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Merges the layers, the first of which has the highest precedence, and replaces variables by their values. */
+/** Merges the settings layers and substitutes variables. The first layer has the highest precedence. */
 public final class SettingsMerge {
 
     private final List<SettingsLayer> layers;
@@ -65,7 +65,10 @@ public final class SettingsMerge {
         return top(key).filter(layer -> !layer.has(key)).isPresent();
     }
 
-    /** Returns whether a value may be a secret: text from a file or the environment may be one, even in a setting that is not secret. */
+    /**
+     * Returns true if a value may be a secret. A value that contains a variable may include a secret from a file or the
+     * environment, even if the setting itself is not secret.
+     */
     private boolean mayBeSecret(String key) {
         return Catalogue.isSecret(key) || References.isIn(raw(key).orElse(""));
     }

@@ -10,11 +10,13 @@ import java.util.function.Supplier;
 /**
  * The sources of settings other than the builder.
  *
- * @param systemProperties of the JVM
- * @param environment of the process
- * @param workingDirectory contains {@code awa.properties} and {@code cluster_info.json}, and is the base of relative paths
- * @param systemDirectory contains {@code *.properties} for the whole machine
- * @param hostName returns the name of this machine, which is the default name of a node. The call can take seconds on macOS
+ * @param systemProperties the JVM's system properties
+ * @param environment the environment variables of the process
+ * @param workingDirectory the directory that contains {@code awa.properties} and {@code cluster_info.json}, and the
+ *     base of relative paths
+ * @param systemDirectory the directory with the machine-wide {@code *.properties} files
+ * @param hostName returns the name of this machine, which is the default name of a node. The call can take seconds on
+ *     macOS
  */
 public record Sources(
         Map<String, String> systemProperties,

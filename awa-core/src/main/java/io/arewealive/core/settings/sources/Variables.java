@@ -14,11 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the variables in values: {@code ${file:PATH}}, {@code ${env:NAME}}, {@code ${sys:NAME}} and {@code ${KEY}} of another setting.
+ * Replaces the variables in values: {@code ${file:PATH}}, {@code ${env:NAME}}, {@code ${sys:NAME}}, and {@code ${KEY}}
+ * for the value of another setting.
  *
- * <p>{@code ${file:PATH}} is the text of the file without its last line end. {@code ${env:NAME:-TEXT}} provides a default for a missing
- * value, and a doubled dollar sign before a brace stands for a single one. Text from files and the environment is inserted unchanged and
- * may contain any character; variables in the values of other settings are replaced.
+ * <p>{@code ${file:PATH}} is the content of the file without its final line terminator. {@code ${env:NAME:-TEXT}}
+ * provides a default for a missing value. A doubled dollar sign before a brace stands for a literal dollar sign. Text
+ * from files and the environment is inserted unchanged and may contain any character, whereas variables in the values
+ * of other settings are replaced recursively.
  */
 final class Variables {
 
@@ -41,8 +43,9 @@ final class Variables {
     /**
      * Returns the text with all variables replaced.
      *
-     * @param secret whether the text is a secret; messages then do not show parts of it that only look like a variable
-     * @throws IllegalArgumentException if a variable cannot be replaced; the message names it and the reason
+     * @param secret whether the text is a secret; if so, error messages omit names that may be part of the secret and
+     *     only look like a variable
+     * @throws IllegalArgumentException if a variable cannot be replaced; the message gives the variable and the reason
      */
     String replace(String text, boolean secret) {
         return replace(text, secret, Set.of());
@@ -112,13 +115,16 @@ final class Variables {
         }
     }
 
-    /** The variable has no value. */
+    /** Thrown if a variable has no value. */
     private static final class MissingValueException extends Exception {
 
         @java.io.Serial
         private static final long serialVersionUID = 1;
 
-        /** Whether the variable refers to a file, the environment or a system property; such a name is not part of a secret. */
+        /**
+         * True if the variable refers to a file, an environment variable or a system property. The name of such a
+         * variable is not part of a secret, so messages may show it.
+         */
         private final boolean isExternal;
 
         MissingValueException(boolean isOutside, String reason) {

@@ -4,6 +4,6 @@ package io.arewealive.core.settings.types;
 public enum Bootstrap {
     /** One node is configured to be the first. */
     EXPLICIT,
-    /** The nodes of a list bootstrap the cluster together, as soon as a majority of the list is running. */
+    /** The nodes in {@code awa.join} bootstrap the cluster together, as soon as a majority of them are running. */
     SEEDS
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The limits for stored events: older ones, and those beyond the number, are deleted.
+ * The retention limits for stored events. Events that exceed the age or the count are deleted.
  *
  * @param age how long an event is kept
  * @param count how many events of each stream are kept

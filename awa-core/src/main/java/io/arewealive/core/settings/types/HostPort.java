@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
  */
 public record HostPort(String host, int port) {
 
-    /** The port of a node if the address has none. */
+    /** The port that is assumed if an address does not specify one. */
     public static final int DEFAULT_PORT = 7800;
 
     private static final Pattern SEVERAL = Pattern.compile("[\\s;|]|^[^\\[\\]]*[.g-zG-Z][^\\[\\]]*:.*:");
 
-    /** Checks both parts. */
+    /** Validates the host and the port. */
     public HostPort {
         Node.requireHost(host);
         Node.requirePort(port);

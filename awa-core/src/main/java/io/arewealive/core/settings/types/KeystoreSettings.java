@@ -6,14 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The location of the cluster's keys, and their password if it is not set. The file names are those that {@code awa init} uses. */
+/**
+ * Locates the cluster's keystore, and the password file that is used if no password is configured. The file names match
+ * the files that {@code awa init} creates.
+ */
 public record KeystoreSettings(Path file) {
 
     private static final String FILE = "cluster.p12";
     private static final String PASSWORD_SUFFIX = ".password";
     private static final int MAX_PASSWORD_BYTES = 64 << 10;
 
-    /** Returns the keystore at a path, which is the file itself or its directory. */
+    /** Returns the keystore at a path, which may be the keystore file or its directory. */
     public static KeystoreSettings at(Path place) {
         return new KeystoreSettings(Files.isDirectory(place) ? place.resolve(FILE) : place);
     }
@@ -25,7 +28,10 @@ public record KeystoreSettings(Path file) {
         return file.resolveSibling((dot > 0 ? name.substring(0, dot) : name) + PASSWORD_SUFFIX);
     }
 
-    /** Returns the password from that file; empty if there is no readable file. */
+    /**
+     * Returns the password in the {@linkplain #passwordFile password file}; empty if that file is missing or
+     * unreadable.
+     */
     public Optional<String> password() {
         try {
             Path beside = passwordFile();

@@ -23,9 +23,9 @@ public final class ListText {
     }
 
     /**
-     * Returns the elements of a list of {@code NAME=VALUE}.
+     * Parses a list of {@code NAME=VALUE} pairs into a map.
      *
-     * @throws IllegalArgumentException if an element has another form; the message names it
+     * @throws IllegalArgumentException if an element has another form; the message names the element
      */
     public static Map<String, String> pairs(String text) {
         Map<String, String> pairs = new TreeMap<>();

@@ -3,10 +3,10 @@ package io.arewealive.core.settings.types;
 import java.time.Duration;
 
 /**
- * The times of the failure detector.
+ * The timing of the failure detector.
  *
  * @param heartbeatInterval the interval between heartbeats
  * @param suspect how long a node must be silent to become suspect
- * @param confirm how long a suspect node must remain silent to be offline
+ * @param confirm how much longer a suspect node must be silent to be marked as offline
  */
 public record LivenessSettings(Duration heartbeatInterval, Duration suspect, Duration confirm) {}

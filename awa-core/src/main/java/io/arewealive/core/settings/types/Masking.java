@@ -10,7 +10,7 @@ public final class Masking {
 
     public static final String MASK = "******";
 
-    /** Shorter secrets are not masked, because they would also match parts of unrelated words. */
+    /** The minimum length of a secret that is masked. A shorter secret would also match parts of unrelated words. */
     private static final int MIN_LENGTH = 4;
 
     private static final Pattern BEFORE_HOST = Pattern.compile("(://)[^/?#@\\s]*@");
@@ -19,7 +19,10 @@ public final class Masking {
 
     private final List<String> secrets;
 
-    /** Masks passwords and tokens in a URL, before its host and in its parameters, whether or not they come from a secret setting. */
+    /**
+     * Masks passwords and tokens in the user info and the parameters of a URL, whether or not they come from a secret
+     * setting.
+     */
     public static String inUrl(String text) {
         return text.contains("://")
                 ? IN_QUERY.matcher(BEFORE_HOST.matcher(text).replaceAll("$1" + MASK + "@"))

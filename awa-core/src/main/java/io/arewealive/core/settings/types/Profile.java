@@ -2,7 +2,7 @@ package io.arewealive.core.settings.types;
 
 import java.time.Duration;
 
-/** Presets for the times of failure detection and leases, by type of network. */
+/** Timing presets for failure detection and leases, by type of network. */
 public enum Profile {
     /** A local network with ordinary machines. */
     DEFAULT(200, 600, 150, 2),
@@ -23,7 +23,7 @@ public enum Profile {
         this.leaseSeconds = leaseSeconds;
     }
 
-    /** Returns the times of the failure detector. */
+    /** Returns the timing of the failure detector. */
     public LivenessSettings liveness() {
         return new LivenessSettings(
                 Duration.ofMillis(heartbeatMillis), Duration.ofMillis(suspectMillis), Duration.ofMillis(confirmMillis));

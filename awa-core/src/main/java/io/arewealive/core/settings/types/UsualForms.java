@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts notations that are common in other programs, such as {@code True}, {@code "yes"}, {@code 5sec} and {@code 64MB}, into the
- * documented form.
+ * Converts notations that are common in other programs, such as {@code True}, {@code "yes"}, {@code 5sec} and
+ * {@code 64MB}, into the documented form.
  *
- * <p>All other code that reads settings, and nodes of older versions, accept only that form. A text that is not recognized is returned
- * unchanged.
+ * <p>All other code that reads settings, and nodes that run older versions, accept only the documented form.
+ * Unrecognized text is returned unchanged.
  */
 public final class UsualForms {
 
@@ -31,7 +31,7 @@ public final class UsualForms {
             "h", List.of("h", "hr", "hrs", "hour", "hours"),
             "d", List.of("d", "day", "days"));
 
-    /** As in the options of the JVM, 1 MB is 1024 KB. */
+    /** The accepted spellings of each size unit. As in JVM options, 1 MB is 1024 KB. */
     private static final Map<String, List<String>> SIZE_UNITS = Map.of(
             "B", List.of("b", "byte", "bytes"),
             "KiB", List.of("k", "kb", "kib"),

@@ -6,11 +6,11 @@ import java.util.function.UnaryOperator;
 /**
  * Parses and formats the values of a setting.
  *
- * @param rule describes the valid texts to the operator, for example {@code a port between 1 and 65535}
- * @param parser throws an {@link IllegalArgumentException} that names the value and the rule
- * @param printer formats a value canonically: equal values have the same text
- * @param free whether any text is valid, so that a secret may be part of it
- * @param normalizer converts notations that are common in other programs into one that the parser accepts
+ * @param rule describes the valid values to the operator, for example {@code a port between 1 and 65535}
+ * @param parser parses a text, or throws an {@link IllegalArgumentException} that names the value and the rule
+ * @param printer formats a value canonically, so that equal values have the same text
+ * @param free whether the value is free-form text, which may contain a secret
+ * @param normalizer converts notations that are common in other programs into a notation that the parser accepts
  * @param <T> the type of the value
  */
 public record ValueType<T>(
@@ -20,10 +20,10 @@ public record ValueType<T>(
         boolean free,
         UnaryOperator<String> normalizer) {
 
-    /** The beginning of the rule of every list type. */
+    /** The prefix of the rule of every list type, by which {@link #isList} recognizes lists. */
     static final String LIST_RULE = "a comma-separated list, each element ";
 
-    /** Creates a type whose texts are parsed unchanged. */
+    /** Creates a type without a normalizer. */
     public ValueType(String rule, Function<String, T> parser, Function<T, String> printer, boolean free) {
         this(rule, parser, printer, free, UnaryOperator.identity());
     }
@@ -33,7 +33,7 @@ public record ValueType<T>(
         this(rule, parser, printer, false, UsualForms::unquoted);
     }
 
-    /** Returns the same type with another conversion of common notations. */
+    /** Returns a copy of this type with another normalizer. */
     ValueType<T> withNormalizer(UnaryOperator<String> other) {
         return new ValueType<>(rule, parser, printer, free, other);
     }

@@ -17,14 +17,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The types of settings. */
+/** The value types of settings. */
 public final class ValueTypes {
 
-    /** Matches a password as a parameter, before the host, or in the notation of Oracle. */
+    /**
+     * Matches a password in a URL: in a parameter, in the user info before the host, or in Oracle's
+     * {@code user/password@} notation.
+     */
     private static final Pattern PASSWORD_IN_URL =
             Pattern.compile("(?i)(passw(or)?d|pwd)[^=;&?]*=|//[^/@]*:[^/@]*@|:[^:/@]+/[^/@]+@");
 
-    /** A line for {@code /bin/sh}. Its quotes belong to the command. */
+    /** A command line for {@code /bin/sh}. Quotes are kept, because they are part of the command. */
     public static final ValueType<String> SHELL_COMMAND = text("a shell command");
 
     private ValueTypes() {}
@@ -33,12 +36,18 @@ public final class ValueTypes {
         return new ValueType<>(rule, Function.identity(), Function.identity(), true);
     }
 
-    /** A text that never contains quotes of its own, such as a user name. */
+    /**
+     * Returns the type for text that never contains quotes of its own, such as a user name. Enclosing quotes are
+     * removed.
+     */
     public static ValueType<String> word(String rule) {
         return text(rule).withNormalizer(UsualForms::unquoted);
     }
 
-    /** Email addresses. Quotes around the list or around an address are removed, but not those of a display name. */
+    /**
+     * Returns the type for a list of email addresses. Quotes around the list or around an address are removed, but
+     * quotes around a display name are kept.
+     */
     public static ValueType<List<String>> mailAddresses() {
         return listOf(text("a mail address"))
                 .withNormalizer(list -> Stream.of(UsualForms.unquoted(list).split(",", -1))
@@ -105,7 +114,10 @@ public final class ValueTypes {
         return new ValueType<>(rule, text -> requireWitness(text, rule), Function.identity());
     }
 
-    /** Rejects invalid values. The message does not repeat a URL with a password, because messages are shown. */
+    /**
+     * Validates a tie-breaker location. The error message omits a URL that contains a password, because error messages
+     * are displayed.
+     */
     private static String requireWitness(String text, String rule) {
         if (text.startsWith("jdbc:") && PASSWORD_IN_URL.matcher(text).find()) {
             throw new IllegalArgumentException(
@@ -117,7 +129,10 @@ public final class ValueTypes {
         return text;
     }
 
-    /** A URL with any scheme, because databases define their own. It is shown, so it must not contain a password. */
+    /**
+     * Returns the type for a URL that is displayed and therefore must not contain a password. Any scheme is accepted,
+     * because databases define their own schemes.
+     */
     public static ValueType<String> shownUrl(String rule) {
         return new ValueType<>(
                 rule + ", without a password",
@@ -160,7 +175,7 @@ public final class ValueTypes {
         return choiceOf(List.of(type.getEnumConstants()));
     }
 
-    /** One of several constants of an enum. */
+    /** Returns the type that accepts only the given constants of an enum. */
     public static <E extends Enum<E>> ValueType<E> choiceOf(List<E> allowed) {
         return new ValueType<>("one of " + words(allowed), text -> parseChoice(allowed, text), (E value) -> word(value))
                 .withNormalizer(UsualForms::choice);
@@ -191,8 +206,8 @@ public final class ValueTypes {
     }
 
     /**
-     * Returns the elements of a comma-separated list. A comma or backslash after a backslash is part of the element; empty elements are
-     * dropped.
+     * Returns the elements of a comma-separated list. A backslash escapes a following comma or backslash. Empty
+     * elements are dropped.
      */
     public static List<String> split(String text) {
         List<String> elements = new ArrayList<>();

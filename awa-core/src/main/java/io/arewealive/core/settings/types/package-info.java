@@ -1,4 +1,4 @@
-/** The values that settings can have, and how they are parsed. */
+/** The value types of settings, and their parsers. */
 @NullMarked
 package io.arewealive.core.settings.types;
 
