@@ -1,4 +1,4 @@
-/** The cluster as MBeans, and a client of them. */
+/** Exposes the cluster as MBeans, and provides a client for these MBeans. */
 module io.arewealive.jmx {
     requires transitive io.arewealive.api;
     requires transitive java.management;

@@ -6,7 +6,7 @@ import java.net.Socket;
 import java.rmi.server.RMIClientSocketFactory;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Creates sockets for the RMI registry with a timeout for connecting and reading, with or without TLS. */
+/** Creates sockets for the RMI registry, with connect and read timeouts and optionally with TLS. */
 record BoundedSockets(int timeoutMillis, boolean tls) implements RMIClientSocketFactory {
 
     @Override

@@ -96,7 +96,7 @@ final class Connection implements AutoCloseable {
                 return true;
             });
         } catch (RemoteAwaException e) {
-            // The server has ended or hangs; nothing remains to be closed on this side.
+            // The server has exited or hangs. Nothing remains to be closed on the client side.
         } finally {
             deadlines.close();
         }

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs calls with a timeout on daemon threads. The JDK's remote calls cannot be interrupted and wait forever for a server that hangs, so
- * they are abandoned when the timeout expires.
+ * Runs calls on daemon threads, with a timeout. The JDK's remote calls cannot be interrupted and wait forever for a
+ * hung server, so a call is abandoned when its timeout expires.
  */
 final class Deadlines implements AutoCloseable {
 
@@ -59,8 +59,8 @@ final class Deadlines implements AutoCloseable {
     }
 
     /**
-     * Throws if this object has been closed. A call that has just opened a resource uses this to release it when nobody waits for the
-     * result any longer.
+     * Throws if this object has been closed. A call that has just opened a resource uses this check to detect that its
+     * caller has given up, and then releases the resource.
      */
     void requireOpen() {
         if (threads.isShutdown()) {
@@ -68,7 +68,7 @@ final class Deadlines implements AutoCloseable {
         }
     }
 
-    /** Stops the threads. A thread that hangs in a call ends when that call returns. */
+    /** Stops the threads. A thread that is blocked in a call exits when that call returns. */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -13,7 +13,7 @@ import javax.management.InstanceNotFoundException;
 import javax.management.RuntimeMBeanException;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Translates exceptions of remote calls into exceptions for the caller. */
+/** Translates the exceptions of remote JMX calls into the exceptions that the client API throws. */
 final class Failures {
 
     private Failures() {}
@@ -55,7 +55,10 @@ final class Failures {
         return new IllegalStateException(server + " could not " + what + ": " + failure, failure);
     }
 
-    /** Recognizes TLS errors: only one side uses TLS, or the certificate is not trusted. In these cases no request was sent. */
+    /**
+     * Returns the exception for a TLS failure, in which only one side uses TLS or the certificate is not trusted; empty
+     * for any other failure. After a TLS failure, no request has been sent.
+     */
     private static Optional<RemoteAwaException> tlsFailure(String server, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLHandshakeException && cause.getCause() instanceof EOFException) {

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 /**
  * Calls the MBeans of a node through one of several servers. Thread-safe.
  *
- * <p>The connection is reused. If it breaks, the call is repeated on the next server, as long as its timeout has not expired.
+ * <p>The connection is reused. If the connection breaks, the call is retried on the next server until the call's
+ * timeout expires.
  */
 final class Link implements AutoCloseable {
 
@@ -47,7 +48,7 @@ final class Link implements AutoCloseable {
         return servers.size();
     }
 
-    /** Creates a link to the same servers with its own threads. It connects on first use. */
+    /** Creates a link to the same servers, with its own connection and threads. The new link connects on first use. */
     Link copy() {
         return new Link(servers, timeout);
     }
@@ -63,7 +64,8 @@ final class Link implements AutoCloseable {
     }
 
     /**
-     * Invokes an operation that can be repeated safely: one that only reads, or that recognizes a repeated call by its arguments.
+     * Invokes an operation that is safe to retry, because it only reads or because it recognizes a retry by its
+     * arguments.
      *
      * @param operationTime how long the operation itself may take, in addition to the timeout of this link
      */
@@ -71,7 +73,10 @@ final class Link implements AutoCloseable {
         return invokeCommand(type, operation, operationTime, arguments).value();
     }
 
-    /** Invokes an operation that recognizes a repeated call by its command id. */
+    /**
+     * Invokes an operation that recognizes a retry by its command id. The response also tells whether an earlier
+     * attempt may have been executed.
+     */
     Response<Object> invokeCommand(String type, String operation, Duration operationTime, Object... arguments) {
         return call(
                 timeout.plus(operationTime), (connection, left) -> connection.invoke(type, operation, left, arguments));
@@ -96,7 +101,7 @@ final class Link implements AutoCloseable {
      */
     record Response<T>(T value, boolean isAfterUnknown) {}
 
-    /** A call to a server within the remaining time. */
+    /** A call to a server that must complete within the remaining time. */
     private interface Call<T> {
         T invoke(Connection connection, Duration left);
     }
@@ -183,7 +188,10 @@ final class Link implements AutoCloseable {
         }
     }
 
-    /** Closes a broken connection. One that is only slow, or whose server has no node, is closed only if there is another server. */
+    /**
+     * Closes the connection after a failure if the connection is broken. If the server is merely slow or runs no node,
+     * the connection is closed only if there is another server to try.
+     */
     private void closeIfUseless(Connection lost, RemoteAwaException why) {
         if (isBroken(why) || (servers.size() > 1 && why.reason() != Reason.NOT_ALLOWED)) {
             clear(lost);
@@ -191,7 +199,7 @@ final class Link implements AutoCloseable {
         }
     }
 
-    /** Removes a connection, unless another thread has already replaced it. */
+    /** Clears the current connection, unless another thread has already replaced it. */
     private synchronized void clear(Connection lost) {
         if (current.filter(lost::equals).isPresent()) {
             current = Optional.empty();

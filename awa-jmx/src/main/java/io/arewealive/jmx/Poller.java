@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls a server for changes or events, and continues after a lost connection, on the same server or another one. The results are delivered
- * on the polling thread, so those not yet delivered remain on the server.
+ * Long-polls a server for changes or events, and resumes after a lost connection, on the same server or another one.
+ * Results are delivered on the polling thread, so a slow listener delays the next poll and the backlog remains on the
+ * server.
  */
 final class Poller implements AutoCloseable {
 
@@ -32,18 +33,20 @@ final class Poller implements AutoCloseable {
     interface Request {
 
         /**
-         * Sends the request and waits for the response. Interrupted when the poller is closed.
+         * Sends the request and waits for the response. Closing the poller interrupts this call.
          *
-         * @return delivers the response and returns whether it contained anything; is not interrupted
+         * @return an action that delivers the response and returns true if the response was not empty; closing the
+         *     poller does not interrupt this action
          */
         BooleanSupplier send(Link link) throws InterruptedException;
     }
 
     /**
-     * Creates a poller that is not started yet.
+     * Creates a poller, but does not start it.
      *
-     * @param link used only by this poller, because a waiting request occupies one of the few threads of a link
-     * @param what what is polled, for log messages: "the events of …"
+     * @param link a link for this poller's exclusive use, because a waiting request occupies one of the link's few
+     *     threads
+     * @param what describes the polled data in log messages, for example "the events of …"
      */
     Poller(Link link, String what, Request request, Consumer<Poller> onClose) {
         this.link = link;
@@ -58,7 +61,7 @@ final class Poller implements AutoCloseable {
         thread.start();
     }
 
-    /** Returns whether the poller is closed. Nothing may be delivered then. */
+    /** Returns true if the poller is closed. A closed poller must not deliver anything. */
     boolean isClosed() {
         return closed.getCount() == 0;
     }
@@ -110,13 +113,13 @@ final class Poller implements AutoCloseable {
                 LOG.debug("polling {} continues when a server responds", what, e);
             }
             pause();
-        } catch (RuntimeException | Error e) { // an unreadable response, or no memory for it
+        } catch (RuntimeException | Error e) { // the response is unreadable, or too large for the available memory
             LOG.warn("polling {} failed and will be retried: {}", what, e.toString(), e);
             pause();
         }
     }
 
-    /** Waits for a response. Only this call is interrupted when the poller is closed; listeners are not. */
+    /** Waits for a response. Closing the poller interrupts only this wait, and never a listener. */
     private BooleanSupplier awaitResponse() throws InterruptedException {
         setPollingThread(Optional.of(Thread.currentThread()));
         try {

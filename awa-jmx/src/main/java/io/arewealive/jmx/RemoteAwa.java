@@ -46,7 +46,7 @@ public final class RemoteAwa implements Server {
     private static final List<String> STATUS =
             ClusterStatusShape.SHAPE.fields().stream().map(Field::attributeName).toList();
 
-    /** Some commands query all hosts, or wait until a write is complete. */
+    /** The additional timeout for JSON commands, some of which query all hosts or wait for a write to complete. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
 
     private final Link link;
@@ -74,7 +74,7 @@ public final class RemoteAwa implements Server {
         return connect(List.of(() -> server), timeout);
     }
 
-    /** As {@link #connect(String, String, String, Duration)}. */
+    /** Like {@link #connect(String, String, String, Duration)}, but takes a {@link JMXServiceURL}. */
     public static RemoteAwa connect(JMXServiceURL url, String user, String password, Duration timeout) {
         return connect(url.toString(), user, password, timeout);
     }
@@ -187,7 +187,10 @@ public final class RemoteAwa implements Server {
                 "Heartbeat", "command", COMMAND_TIMEOUT, json, UUID.randomUUID().toString(), author);
     }
 
-    /** Returns a view of the same connection whose writes are attributed to this author. Closing one of them closes both. */
+    /**
+     * Returns a view of the same connection whose writes are attributed to the given author. Closing either this client
+     * or the view closes both.
+     */
     @Override
     public RemoteAwa by(String whom) {
         return new RemoteAwa(link, pollers, Cluster.requireAuthor(whom));

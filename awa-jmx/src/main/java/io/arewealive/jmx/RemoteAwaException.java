@@ -20,7 +20,7 @@ public final class RemoteAwaException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Returns the reason, for programs. */
+    /** Returns the machine-readable reason for the failure. */
     public Reason reason() {
         return reason;
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import javax.management.openmbean.CompositeData;
 
-/** Sends a command through an MBean. If the response is lost, the outcome is {@link Outcome.Unknown}, not an exception. */
+/** Sends a command through an MBean. A lost response results in {@link Outcome.Unknown} instead of an exception. */
 final class RemoteCommand {
 
     private RemoteCommand() {}

@@ -86,7 +86,10 @@ public final class RemoteDriver implements AutoCloseable {
         return thread;
     }
 
-    /** Runs a loop, and restarts it after an unexpected exception: without these loops, nothing would stop the driver. */
+    /**
+     * Runs a loop, and restarts it after an unexpected exception. The loops must keep running, because nothing else
+     * would stop the driver when the leadership is lost.
+     */
     private void runWithRestarts(Runnable work) {
         boolean failed = true;
         while (failed) {
@@ -157,7 +160,10 @@ public final class RemoteDriver implements AutoCloseable {
         return link.get();
     }
 
-    /** Handles a response. Its validity counts from the time at which the request was sent. */
+    /**
+     * Passes the leadership state in a response to the driver, and updates the expiry time. The expiry time is measured
+     * from when the request was sent, plus the time that the server waited before it responded.
+     */
     private synchronized void handleResponse(long sent, Attendance answer) {
         expiresNanos = sent + answer.waited().plus(answer.valid()).toNanos();
         isLeader = answer.takeover().isPresent() && System.nanoTime() - expiresNanos < 0;
@@ -167,8 +173,8 @@ public final class RemoteDriver implements AutoCloseable {
     }
 
     /**
-     * Closes the connection. If it broke, the server may have ended, so the driver is stopped immediately; after a timeout, it is stopped
-     * when the guaranteed time has passed.
+     * Closes the connection after a failed request. If the connection broke, the server may have exited, so the driver
+     * is stopped immediately. After a timeout, the driver keeps running until the leadership is no longer guaranteed.
      */
     private synchronized void handleFailure(RuntimeException why) {
         boolean slow = why.getCause() instanceof TimeoutException;
@@ -180,7 +186,10 @@ public final class RemoteDriver implements AutoCloseable {
         link = Optional.empty();
     }
 
-    /** Stops the driver when the guaranteed time of the leadership has passed, regardless of the connection. */
+    /**
+     * Runs the watchdog loop, which stops the driver as soon as the leadership is no longer guaranteed, regardless of
+     * the state of the connection.
+     */
     private synchronized void enforceExpiry() {
         try {
             while (!closed) {
@@ -204,7 +213,10 @@ public final class RemoteDriver implements AutoCloseable {
         return closed;
     }
 
-    /** Stops the driver, waits for that up to the timeout of one call, and unregisters the driver from the server. Idempotent. */
+    /**
+     * Stops the driver, waits a limited time for it to stop, and unregisters it from the server. The wait allows for
+     * the stop call, and also for a start call that is still in progress. Idempotent.
+     */
     @Override
     public void close() {
         synchronized (this) {
@@ -217,7 +229,7 @@ public final class RemoteDriver implements AutoCloseable {
         run.close();
         pollingThread.interrupt();
         try {
-            pollingThread.join(TIMEOUT.toMillis()); // it may still close the connection
+            pollingThread.join(TIMEOUT.toMillis()); // otherwise that thread could still close the connection
             Object unused = link().invoke(TYPE, "dismiss", Duration.ZERO, name);
         } catch (RemoteAwaException e) {
             LOG.debug("driver {} could not be unregistered from its server", name, e);

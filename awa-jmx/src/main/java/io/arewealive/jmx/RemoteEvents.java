@@ -32,7 +32,7 @@ record RemoteEvents(Link link) implements Events {
         return events(link.invoke(TYPE, "since", Duration.ZERO, Words.of(stream), number, limit));
     }
 
-    /** Sends one request; the server waits for the first event. */
+    /** Sends one long-poll request. The server waits for the first event, up to the given time. */
     static List<Event> poll(Link link, EventStream stream, long number, int limit, Duration wait) {
         return events(link.invoke(TYPE, "since", wait, Words.of(stream), number, limit, wait.toMillis()));
     }
@@ -44,7 +44,10 @@ record RemoteEvents(Link link) implements Events {
                 .toList();
     }
 
-    /** A newer server may send a type or severity that this version does not know. Such an event keeps its number and its message. */
+    /**
+     * Converts a row to an event. A newer server may send a type or severity that this version does not know. Such an
+     * event becomes a {@code RESYNC} event that keeps the original number and message.
+     */
     static Event read(Row row) {
         try {
             return row.read(Event.COLUMNS);

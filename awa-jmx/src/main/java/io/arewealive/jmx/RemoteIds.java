@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.UUID;
 import javax.management.ReflectionException;
 
-/** Creates command ids. They contain the current log index, which is requested from the server at most every 100 ms. Thread-safe. */
+/** Creates command ids. An id contains the server's current log index, which is cached for 100 ms. Thread-safe. */
 final class RemoteIds {
 
     private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** A server that has just started may wait this long for its cluster. */
+    /**
+     * The additional timeout for requesting an id. A server that has just started may wait this long for its cluster.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private volatile LogPosition lastPosition = new LogPosition(0, System.nanoTime() - MAX_AGE_NANOS);
@@ -30,7 +32,7 @@ final class RemoteIds {
             return made;
         } catch (IllegalStateException e) {
             if (e.getCause() instanceof ReflectionException) {
-                return new CommandId(UUID.randomUUID()); // an older server does not create ids, and accepts any
+                return new CommandId(UUID.randomUUID()); // an older server creates no ids and accepts any id
             }
             throw e;
         }

@@ -7,7 +7,7 @@ import io.arewealive.failover.Jobs;
 import io.arewealive.jmx.bean.JobsBean;
 import java.time.Duration;
 
-/** Operates jobs through the Jobs MBean of a server. */
+/** Manages jobs through the Jobs MBean of a server. */
 record RemoteJobs(Link link, String author) implements Jobs {
     @Override
     public CommandId newCommandId() {

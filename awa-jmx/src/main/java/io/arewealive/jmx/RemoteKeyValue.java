@@ -92,7 +92,7 @@ record RemoteKeyValue(Link link, RemotePollers pollers, String author) implement
         }
     }
 
-    /** Sends one request to the server. */
+    /** Sends one long-poll request for changes. */
     static KvChanges poll(Link link, String prefix, long revision, int limit, Duration wait)
             throws InterruptedException {
         try {

@@ -9,7 +9,7 @@ import io.arewealive.show.Words;
 import java.time.Duration;
 import java.util.Map;
 
-/** Operates packages through the Packages MBean of a server. */
+/** Manages failover packages through the Packages MBean of a server. */
 record RemotePackages(Link link, String author) implements Packages {
 
     @Override

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The open key watches and event followers of one client, which are limited in number. Thread-safe. */
+/** Tracks the open key watches and event followers of one client, and limits their number. Thread-safe. */
 final class RemotePollers implements AutoCloseable {
 
     private static final int MAX_POLLERS = 16;

@@ -7,7 +7,7 @@ import io.arewealive.kv.KvWatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Watches keys by polling, and continues at its revision after a lost connection. */
+/** Watches keys by polling. After a lost connection, the watch resumes from its last revision. */
 final class RemoteWatch implements KvWatch {
 
     private static final int BATCH = 1_000;

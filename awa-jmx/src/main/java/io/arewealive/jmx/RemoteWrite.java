@@ -5,10 +5,10 @@ import io.arewealive.kv.KvWrite;
 import java.util.List;
 
 /**
- * A write to the key-value store as a call of the KeyValue MBean.
+ * A key-value write, expressed as a call to the KeyValue MBean.
  *
- * @param operation the name of the operation
- * @param arguments the arguments before the command id
+ * @param operation the name of the MBean operation
+ * @param arguments the arguments that precede the command id
  */
 record RemoteWrite(String operation, List<Object> arguments) {
 

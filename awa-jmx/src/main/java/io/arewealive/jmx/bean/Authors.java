@@ -5,7 +5,8 @@ import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Parameter;
 
 /**
- * Determines the author of a write. The launcher's access control puts the role of the caller in front of the author that the caller gives.
+ * Determines the author of a write. In the launcher, access control prefixes the author that the caller passes with the
+ * caller's role.
  */
 final class Authors {
 
@@ -18,7 +19,10 @@ final class Authors {
         return Parameter.text(NAME, "Who is making the request, for the audit trail. Empty for " + UNNAMED + ".");
     }
 
-    /** Returns the cluster with writes attributed to the caller. */
+    /**
+     * Returns a view of the cluster whose writes are attributed to the author in the arguments, or to {@code operator}
+     * if no author is given.
+     */
     static Cluster withAuthor(Cluster cluster, Arguments arguments) {
         boolean isGiven = arguments.has(NAME)
                 && !arguments.text(NAME).isEmpty()

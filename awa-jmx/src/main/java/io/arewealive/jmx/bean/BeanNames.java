@@ -12,7 +12,7 @@ import javax.management.ObjectName;
  */
 public record BeanNames(String cluster, String node) {
 
-    /** The domain of all beans. */
+    /** The JMX domain of all AWA MBeans. */
     public static final String DOMAIN = "io.arewealive";
 
     /** Returns the name of the MBean of this type. */
@@ -20,12 +20,14 @@ public record BeanNames(String cluster, String node) {
         return name("type=" + type + instance());
     }
 
-    /** Returns the name of the MBean with the health of the cluster, which is the same on all nodes. */
+    /**
+     * Returns the name of the Health MBean. This name does not contain the node name, so it is the same on all nodes.
+     */
     public ObjectName ofHealth() {
         return name("type=Health,cluster=" + value(cluster));
     }
 
-    /** Returns the name of the MBean for one node of the table. */
+    /** Returns the name of the MBean for one node in the node table. */
     public ObjectName ofNode(String name) {
         return name("type=Node" + instance() + ",name=" + value(name));
     }

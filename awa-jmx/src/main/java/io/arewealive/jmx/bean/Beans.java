@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Registers the MBeans of one instance in one MBean server.
  *
- * <p>The MBeans of the nodes are updated on every event, before its notification is sent, and twice a second, because the node table can be
- * replaced as a whole without an event.
+ * <p>The per-node MBeans are updated on every event, before the event's notification is sent. They are also updated
+ * twice a second, because the node table can be replaced as a whole without an event.
  */
 public final class Beans implements AutoCloseable {
 
-    /** The default limit for MBeans of single nodes; more of them slow down consoles. */
+    /** The default limit on the number of per-node MBeans. More MBeans slow down JMX clients. */
     public static final int MAX_NODE_BEANS = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(Beans.class);
@@ -62,7 +62,8 @@ public final class Beans implements AutoCloseable {
      * Registers the MBeans.
      *
      * @param threads creates the thread that monitors the node table
-     * @throws IllegalStateException if one of the names is already registered; nothing remains registered then
+     * @throws IllegalStateException if one of the names is already registered; in that case, none of the new MBeans
+     *     remains registered
      */
     public static Beans open(Awa awa, MBeanServer server, int maxNodeBeans, ThreadFactory threads) {
         var beans = new Beans(awa, server, maxNodeBeans, threads);
@@ -94,7 +95,8 @@ public final class Beans implements AutoCloseable {
     }
 
     private synchronized void updateUnlessClosed() {
-        // Names change only with the table, and reading them assembles a status.
+        // Skip the update if the node table is unchanged and the Health MBean exists. The cluster and node names change
+        // only with the table, and reading them requires assembling a status.
         if (!closed && !(nodeBeans.isCurrent() && registry.exists(healthName))) {
             tryUpdate();
         }
@@ -114,7 +116,10 @@ public final class Beans implements AutoCloseable {
         (ofCluster ? clusterBean : eventsBean).send(EventTypes.notification(source, event));
     }
 
-    /** Updates the MBeans. If this fails, it is logged and retried later, so that the event is still delivered. */
+    /**
+     * Updates the MBeans. A failure is logged instead of thrown, so that the current event is still delivered. The
+     * update is retried later.
+     */
     private void tryUpdate() {
         try {
             update();

@@ -15,8 +15,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * The MBean with the cluster status: single values for monitoring systems, tables for programs, and text for people. Sends the events of
- * the cluster as notifications.
+ * The MBean with the cluster status: single values for monitoring systems, tables for programs, and text for people.
+ * Sends cluster events as notifications.
  */
 final class ClusterBean {
 

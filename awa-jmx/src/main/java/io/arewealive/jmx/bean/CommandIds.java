@@ -27,7 +27,10 @@ final class CommandIds {
         return Parameter.text(NAME, "Command id, a UUID, as returned in the outcome.");
     }
 
-    /** Returns whether the caller passed a command id, as programs do. The default text of JConsole does not count. */
+    /**
+     * Returns true if the caller passed a command id, as programs do. JConsole's placeholder text does not count as an
+     * id.
+     */
     static boolean isGiven(Arguments arguments) {
         return arguments.has(NAME)
                 && !arguments.text(NAME).isEmpty()

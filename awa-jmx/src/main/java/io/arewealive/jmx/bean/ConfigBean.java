@@ -49,7 +49,7 @@ final class ConfigBean {
                 .build();
     }
 
-    /** Settings with their table and text lines, which are created on first use. */
+    /** The settings, together with their open-data rows and text lines, which are created on first use. */
     record SettingsView(List<Setting> settings, Once<CompositeData[]> rows, Once<List<String>> lines) {
 
         static SettingsView of(List<Setting> settings) {

@@ -3,19 +3,19 @@ package io.arewealive.jmx.bean;
 import io.arewealive.jmx.open.Arguments;
 
 /**
- * The values that consoles fill into the form of an operation: JConsole enters a word into every text field, and {@code true} into every
- * boolean field.
+ * Handles the placeholders with which JMX clients prefill the form of an operation. JConsole puts the word
+ * {@code String} into every text field, and {@code true} into every boolean field.
  */
 final class ConsoleDefaults {
 
-    /** The default content of a text field in JConsole. */
+    /** The placeholder that JConsole puts into a text field. */
     static final String JCONSOLE_TEXT = "String";
 
     private ConsoleDefaults() {}
 
     /**
-     * Returns an optional text argument. The default text of JConsole is rejected, because it would silently become a name. Programs may
-     * pass that word; they are recognized by their command id.
+     * Returns an optional text argument. JConsole's placeholder is rejected, because it would otherwise silently become
+     * a name. A caller that passes a command id is assumed to be a program, and may use that word.
      */
     static String optionalText(Arguments arguments, String name) {
         var text = arguments.text(name);

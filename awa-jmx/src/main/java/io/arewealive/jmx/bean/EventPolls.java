@@ -9,10 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Lets remote clients wait for events. Thread-safe. */
+/** Implements long polling for events on behalf of remote clients. Thread-safe. */
 final class EventPolls {
 
-    /** How often to check for new events: those that arrive with a complete node table are not reported one by one. */
+    /**
+     * How often a waiting caller checks for new events without being signaled. Events that arrive together with a
+     * complete node table are not signaled individually.
+     */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Events events;
@@ -25,7 +28,10 @@ final class EventPolls {
         this.events = events;
     }
 
-    /** Returns the events after a number. Waits for the first one if there is none. */
+    /**
+     * Returns the events after the given event number. If there are none yet, waits up to the given time for the first
+     * event.
+     */
     List<Event> since(EventStream stream, long number, int limit, Duration wait) {
         if (events.last(stream) <= number && waiters.tryEnter(wait)) {
             try {
@@ -49,7 +55,7 @@ final class EventPolls {
         }
     }
 
-    /** Ends all waits, and lets later calls return immediately. */
+    /** Wakes all waiting callers, and makes later calls return without waiting. */
     void close() {
         lock.lock();
         try {

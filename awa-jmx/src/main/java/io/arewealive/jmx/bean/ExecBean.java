@@ -12,7 +12,7 @@ import io.arewealive.show.Words;
 import java.util.List;
 import java.util.UUID;
 
-/** The MBean for the external programs of the node. */
+/** The MBean that runs the node's named commands and lists the recent executions of external programs. */
 final class ExecBean {
 
     private ExecBean() {}

@@ -20,7 +20,10 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import javax.management.openmbean.SimpleType;
 
-/** The MBean for drivers in other processes: tells them whether this node is the leader, and for how long that is guaranteed. */
+/**
+ * The MBean for drivers (hooks) in other processes. Tells a driver whether this node is the leader, and for how long
+ * the leadership is guaranteed.
+ */
 final class FailoverBean {
 
     private static final String DRIVER = "driver";

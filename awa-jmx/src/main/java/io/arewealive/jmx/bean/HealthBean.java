@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The MBean for a first look and for simple monitoring plugins: only numbers, flags and texts, under a name that outlasts deployments. */
+/**
+ * The MBean that summarizes the cluster's health, for a quick check and for simple monitoring plugins. Its attributes
+ * are only numbers, booleans and strings. Its name omits the node name, so it stays the same across deployments.
+ */
 final class HealthBean {
     private static final int MAX_SUBJECTS = 1000;
     private static final Pattern SEPARATORS = Pattern.compile("[\\t\\r\\n]");
@@ -105,7 +108,10 @@ final class HealthBean {
                 .replaceAll(" ");
     }
 
-    /** Names what is in maintenance, because its problems do not count. */
+    /**
+     * Returns the part of the summary that names the subjects in maintenance, or an empty string. The summary mentions
+     * these subjects because their problems do not affect the health.
+     */
     private static String maintenance(ClusterStatus status) {
         List<String> subjects = status.problems().stream()
                 .filter(problem -> problem.code() == ProblemCode.MAINTENANCE)
@@ -133,7 +139,10 @@ final class HealthBean {
         return status.problems().stream().filter(problem -> problem.severity() != Severity.INFO);
     }
 
-    /** JConsole shows no tabs, so this has other separators than the report. */
+    /**
+     * Formats a problem for people. Unlike the report, this format uses no tabs, because JConsole does not display
+     * them.
+     */
     private static String sentence(Problem problem) {
         return SEPARATORS
                 .matcher(problem.severity().word() + "  " + problem.subject() + ": " + problem.message() + " ["

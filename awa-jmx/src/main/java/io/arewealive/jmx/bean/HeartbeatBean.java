@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.management.openmbean.SimpleType;
 
-/** The MBean for commands on services and instances. Their status is in the Cluster MBean. */
+/** The MBean for commands on services and instances. The status of services and instances is in the Cluster MBean. */
 final class HeartbeatBean {
 
     private HeartbeatBean() {}

@@ -9,9 +9,9 @@ import io.arewealive.jmx.open.Parameter;
 import io.arewealive.show.Words;
 import java.util.List;
 
-/** The MBean that operates scheduled jobs. */
+/** The MBean that manages scheduled jobs. */
 public final class JobsBean {
-    /** The type in the name of the MBean. */
+    /** The {@code type} key in the name of this MBean. */
     public static final String TYPE = "Jobs";
 
     private static final String JOB = "job";
@@ -44,7 +44,7 @@ public final class JobsBean {
         return bean.build();
     }
 
-    /** Returns the name of the MBean operation. */
+    /** Returns the name of the MBean operation for a job operation. */
     public static String name(JobOperation operation) {
         return operation == JobOperation.RUN_NOW ? "runNow" : Words.of(operation);
     }

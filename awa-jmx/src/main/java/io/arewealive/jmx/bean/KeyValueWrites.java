@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Creates the operations that write keys. Each exists in two variants: one takes values as text, the other, with the suffix {@code Bytes},
- * takes them as bytes.
+ * Creates the operations that write keys. An operation that takes values has two variants: one takes the values as
+ * text, and the other, with the suffix {@code Bytes}, takes them as bytes.
  */
 final class KeyValueWrites {
 
@@ -72,7 +72,7 @@ final class KeyValueWrites {
         return all;
     }
 
-    /** Creates all forms of a write operation. */
+    /** Creates all overloads of a key-value write operation. */
     static List<Operation> operations(
             Cluster cluster,
             String name,

@@ -4,7 +4,10 @@ import io.arewealive.Awa;
 import io.arewealive.jmx.shape.StatusView;
 import java.util.function.Supplier;
 
-/** Supplies a view of the latest published status, created once for each published status. Thread-safe, never blocks. */
+/**
+ * Supplies a view of the latest published status. The view is cached until the next status is published. Thread-safe,
+ * never blocks.
+ */
 final class LatestStatus implements Supplier<StatusView> {
 
     private final Awa awa;

@@ -15,7 +15,7 @@ import io.arewealive.log.Log;
 import io.arewealive.node.NodeId;
 import java.util.List;
 
-/** The MBean for the replicated log: its status, its voters and its maintenance by operators. */
+/** The MBean for the replicated log. Shows the log status, changes the voters, and creates snapshots and backups. */
 final class LogBean {
 
     private static final String NODE = "node";

@@ -4,7 +4,10 @@ import io.arewealive.jmx.shape.LogPicture;
 import io.arewealive.log.Log;
 import java.util.function.Supplier;
 
-/** Supplies the current status of the log. The views of its members are created once for each published list. Thread-safe, never blocks. */
+/**
+ * Supplies the current status of the log. The derived views of the log members are cached until a new member list is
+ * published. Thread-safe, never blocks.
+ */
 final class LogStatusViews implements Supplier<LogPicture> {
 
     private final Log log;

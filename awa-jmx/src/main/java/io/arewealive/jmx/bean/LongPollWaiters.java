@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits how many remote callers wait for new data at the same time, because each occupies a thread of the JMX connector. Callers beyond
- * the limit receive a response immediately and poll again. Thread-safe.
+ * Limits the number of concurrent long polls, because each waiting caller occupies a thread of the JMX connector.
+ * Callers beyond the limit receive a response immediately and poll again. Thread-safe.
  */
 final class LongPollWaiters {
 
@@ -39,7 +39,9 @@ final class LongPollWaiters {
         return Duration.ofMillis(millis);
     }
 
-    /** Returns whether the caller may wait. If so, the caller must call {@link #leave} afterwards. */
+    /**
+     * Tries to acquire a permit to wait. If this method returns true, the caller must call {@link #leave} afterward.
+     */
     boolean tryEnter(Duration wait) {
         return !wait.isZero() && permits.tryAcquire();
     }
@@ -48,7 +50,7 @@ final class LongPollWaiters {
         permits.release();
     }
 
-    /** Restores the interrupt flag, and returns the exception for a wait that was interrupted. */
+    /** Restores the interrupt flag, and returns the exception to throw for an interrupted wait. */
     static IllegalStateException interrupted(String what, InterruptedException e) {
         Thread.currentThread().interrupt();
         return new IllegalStateException("interrupted while waiting for " + what + "s", e);

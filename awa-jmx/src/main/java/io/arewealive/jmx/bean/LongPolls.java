@@ -7,7 +7,7 @@ import io.arewealive.kv.KvChanges.Changes;
 import java.time.Duration;
 import java.util.List;
 
-/** Lets remote clients wait for changes of keys. The size of a response is limited. */
+/** Implements long polling for key changes on behalf of remote clients, and limits the size of each response. */
 final class LongPolls {
 
     private static final long MAX_BYTES = 2L * 1024 * 1024;
@@ -32,7 +32,10 @@ final class LongPolls {
         }
     }
 
-    /** Returns as many of the first changes as fit into a response, but at least one; its size is limited by that of a value. */
+    /**
+     * Truncates the changes to the response size limit. The first change is always kept, which is safe because the size
+     * of a value is limited.
+     */
     private static KvChanges truncate(KvChanges answer) {
         if (!(answer instanceof Changes some)) {
             return answer;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Creates the operations that start and end maintenance. */
 public final class MaintenanceOperations {
 
-    /** The argument that stands for the whole cluster in place of a node. */
+    /** The value of the {@code node} argument that selects the whole cluster. */
     public static final String WHOLE_CLUSTER = "*";
 
     private static final Pattern RESOURCE = Pattern.compile("(package|service|instance)\\..+");
@@ -90,7 +90,9 @@ public final class MaintenanceOperations {
                 : maintenance.end(id, target(cluster, arguments), timeout);
     }
 
-    /** Returns whether the target is a package, a service or an instance. The name of a node takes precedence. */
+    /**
+     * Returns true if the target is a package, a service or an instance. A node with the same name takes precedence.
+     */
     private static boolean isResource(Cluster cluster, Arguments arguments) {
         String target = arguments.text(NODE);
         return RESOURCE.matcher(target).matches()

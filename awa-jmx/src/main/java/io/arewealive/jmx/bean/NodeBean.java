@@ -7,7 +7,7 @@ import io.arewealive.node.Node;
 import io.arewealive.status.NodeStatus;
 import java.util.function.Supplier;
 
-/** The MBean of one node, for monitoring systems that read single values of an MBean. */
+/** The MBean for a single node, for monitoring systems that can read only simple attributes. */
 final class NodeBean {
 
     private NodeBean() {}
@@ -21,7 +21,10 @@ final class NodeBean {
                 .build();
     }
 
-    /** Returns the status of a node that is in the table, but not in the published status yet: the two do not change at the same time. */
+    /**
+     * Returns a placeholder status for a node that is in the node table but not yet in the published status. The table
+     * and the status are not updated atomically.
+     */
     private static NodeStatus notPublished(Node row, StatusView view) {
         return NodeStatus.unknown(
                 row.id(),

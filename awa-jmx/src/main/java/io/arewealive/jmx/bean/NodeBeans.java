@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import javax.management.ObjectName;
 
 /**
- * Registers, renames and unregisters the MBeans of single nodes as the node table changes.
+ * Registers, renames and unregisters the per-node MBeans as the node table changes.
  *
- * <p>If there are more nodes than the limit, nodes keep their MBeans, and additional nodes get one when there is room. Guarded by its
- * owner, except for {@link #nodesWithoutBean}.
+ * <p>If there are more nodes than the limit allows, existing MBeans are kept, and the remaining nodes get an MBean when
+ * a slot becomes free. Access is guarded by the lock of {@link Beans}, except for {@link #nodesWithoutBean}.
  */
 final class NodeBeans {
 
@@ -31,9 +31,9 @@ final class NodeBeans {
     private volatile int nodesWithoutBean;
 
     /**
-     * A registered MBean.
+     * A registered per-node MBean.
      *
-     * @param node the name that the node had at the registration
+     * @param node the node's name at the time of registration
      * @param name the name of the MBean
      */
     private record RegisteredNode(String node, ObjectName name) {}
@@ -50,13 +50,13 @@ final class NodeBeans {
         return nodesWithoutBean;
     }
 
-    /** Starts from scratch, after the owner has unregistered all MBeans. */
+    /** Forgets all per-node MBeans. Called after {@link Beans} has unregistered them. */
     void reset() {
         beans.clear();
         lastVersion = NEVER;
     }
 
-    /** Returns whether the MBeans correspond to the node table. */
+    /** Returns true if the MBeans are up to date with the node table. */
     boolean isCurrent() {
         return table.version() == lastVersion && table.hash().equals(lastHash);
     }

@@ -180,8 +180,8 @@ final class NodeTableBean {
     }
 
     /**
-     * Parses the id of a node that is no longer in the table. It is sent to the table anyway, so that a retry learns that the command had
-     * already been applied.
+     * Parses the id of a node that is not in the table. The command is submitted for such an id anyway, so that a
+     * retry, for example of a deletion, learns that the command has already been applied.
      */
     private static Optional<NodeId> parse(String id) {
         try {

@@ -17,13 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The MBean that defines and operates failover packages. Their status is in the Cluster MBean. */
+/** The MBean that defines and manages failover packages. The status of the packages is in the Cluster MBean. */
 public final class PackagesBean {
 
-    /** The type in the name of the MBean. */
+    /** The {@code type} key in the name of this MBean. */
     public static final String TYPE = "Packages";
 
-    /** The operation that creates a package. */
+    /** The name of the operation that creates a package or replaces its definition. */
     public static final String DEFINE = "define";
 
     private static final String PACKAGE = "package";
@@ -109,7 +109,7 @@ public final class PackagesBean {
                 .change(CommandIds.readOptional(arguments, cluster.packages()), change, Timeouts.LOG.read(arguments));
     }
 
-    /** Returns the arguments of an operation, as {@link #of} declares them. */
+    /** Returns the MBean arguments for a package change, in the order in which {@link #of} declares the parameters. */
     public static Object[] arguments(PackageChange change) {
         List<Object> arguments = new ArrayList<>(List.of(change.name()));
         if (change.operation().needsNode()) {
@@ -139,7 +139,7 @@ public final class PackagesBean {
         return variables;
     }
 
-    /** Returns variables in the form that the operation {@link #DEFINE} reads. */
+    /** Formats variables as the argument of the {@link #DEFINE} operation. */
     public static String text(Map<String, String> variables) {
         var text = new StringBuilder();
         variables.forEach(

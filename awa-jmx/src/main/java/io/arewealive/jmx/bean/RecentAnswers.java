@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Keeps the responses of the latest calls. A call that is repeated with the same id, because its response was lost, is not executed again.
+ * Deduplicates retries by caching the responses of recent calls. If a call is retried with the same id because its
+ * response was lost, the call is not executed again.
  */
 final class RecentAnswers<T> {
 

@@ -9,7 +9,10 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** The MBeans that one instance has registered in the application's MBean server. Guarded by its owner. */
+/**
+ * Tracks the MBeans that one instance has registered in the application's MBean server. Access is guarded by the lock
+ * of {@link Beans}.
+ */
 final class RegisteredBeans {
 
     private final MBeanServer server;
@@ -33,7 +36,9 @@ final class RegisteredBeans {
         }
     }
 
-    /** Registers an MBean that the instances of a cluster share, unless one of them has done so. */
+    /**
+     * Registers an MBean that all instances of a cluster share, unless one of the instances has already registered it.
+     */
     void addIfAbsent(ObjectName name, Object bean) {
         try {
             if (!exists(name)) {
@@ -64,7 +69,7 @@ final class RegisteredBeans {
         try {
             server.unregisterMBean(name);
         } catch (InstanceNotFoundException e) {
-            // The application has already unregistered it.
+            // The application has already unregistered the MBean.
         } catch (JMException e) {
             throw new IllegalStateException("the MBean " + name + " cannot be unregistered: " + e.getMessage(), e);
         }

@@ -25,7 +25,7 @@ final class RepeatedTask implements AutoCloseable {
         thread.start();
     }
 
-    /** Stops the thread, and waits for its end for a limited time. Idempotent. */
+    /** Stops the thread, and waits a limited time for it to exit. Idempotent. */
     @Override
     public void close() {
         closed.countDown();

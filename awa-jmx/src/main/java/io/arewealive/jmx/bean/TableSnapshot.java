@@ -18,8 +18,8 @@ record TableSnapshot(long version, ChangeHash hash, Once<CompositeData[]> rows) 
     private static final int MAX_ATTEMPTS = 5;
 
     /**
-     * Reads version, hash and nodes until they are consistent. If the table changes during every attempt, the last result is returned as it
-     * is.
+     * Reads the version, hash and nodes, and retries until they are consistent. If the table changes during every
+     * attempt, the last result is returned even though it may be inconsistent.
      */
     static TableSnapshot of(NodeTable table) {
         var view = read(table);

@@ -3,7 +3,7 @@ package io.arewealive.jmx.bean;
 import io.arewealive.node.NodeTable;
 import java.util.function.Supplier;
 
-/** Supplies the current node table, read once for each version. Thread-safe, never blocks. */
+/** Supplies the current node table. The snapshot is cached until the table changes. Thread-safe, never blocks. */
 final class TableViews implements Supplier<TableSnapshot> {
 
     private final NodeTable table;

@@ -7,17 +7,17 @@ import java.time.Duration;
 /**
  * The timeout parameter of operations.
  *
- * @param defaultTimeout the default, for 0 and for forms without this parameter
- * @param maxTimeout the maximum
+ * @param defaultTimeout the timeout that applies if the argument is 0 or the overload has no timeout parameter
+ * @param maxTimeout the longest timeout that is accepted
  */
 record Timeouts(Duration defaultTimeout, Duration maxTimeout) {
 
     private static final String NAME = "timeoutMillis";
 
-    /** For operations that query all nodes. */
+    /** The timeouts of operations that query all nodes. */
     static final Timeouts ASK = new Timeouts(Duration.ofSeconds(2), Duration.ofMinutes(1));
 
-    /** For operations that use the replicated log. */
+    /** The timeouts of operations that use the replicated log. */
     static final Timeouts LOG = new Timeouts(Duration.ofSeconds(5), Duration.ofMinutes(10));
 
     Parameter parameter() {

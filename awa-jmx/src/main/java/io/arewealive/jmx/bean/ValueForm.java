@@ -17,7 +17,7 @@ enum ValueForm {
         this.suffix = suffix;
     }
 
-    /** Returns the suffix of the names of operations that use this format. */
+    /** Returns the suffix that is appended to the name of an operation that uses this format. */
     String suffix() {
         return suffix;
     }

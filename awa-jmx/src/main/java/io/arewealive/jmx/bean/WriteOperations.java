@@ -12,20 +12,22 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Creates write operations, which go through the replicated log and return an outcome. Each has three forms: a short one for people, one
- * for programs with a command id and a timeout, and one that also has an author.
+ * Creates write operations, which go through the replicated log and return an outcome. Each operation has three
+ * overloads: a short one for interactive use, one for programs that adds a command id and a timeout, and one that also
+ * adds an author.
  */
 final class WriteOperations {
 
     private WriteOperations() {}
 
     /**
-     * Creates all forms of an operation.
+     * Creates all overloads of an operation.
      *
      * @param cluster the cluster to write to
-     * @param parameters the parameters of all forms
-     * @param more additional parameters of the two longer forms
-     * @param body reads the arguments and executes the command; it receives the cluster with writes attributed to the author
+     * @param parameters the parameters that all overloads have
+     * @param more the additional parameters of the two longer overloads
+     * @param body reads the arguments and executes the command; receives a view of the cluster whose writes are
+     *     attributed to the author
      */
     static List<Operation> operations(
             Cluster cluster,
@@ -48,7 +50,6 @@ final class WriteOperations {
                 .toList();
     }
 
-    /** Concatenates two lists. */
     static List<Parameter> concat(List<Parameter> parameters, List<Parameter> more) {
         return Stream.concat(parameters.stream(), more.stream()).toList();
     }

@@ -15,7 +15,8 @@ public final class Arguments {
     /**
      * Checks the number and types of the arguments.
      *
-     * @throws IllegalArgumentException if the number is wrong, or if a type is; the message then names the parameter
+     * @throws IllegalArgumentException if the number of arguments is wrong, or if an argument has the wrong type, in
+     *     which case the message names the parameter
      */
     static Arguments check(String operation, List<Parameter> parameters, @Nullable Object @Nullable [] given) {
         Object[] all = given == null ? new Object[0] : given;
@@ -36,7 +37,7 @@ public final class Arguments {
         return arguments;
     }
 
-    /** Returns whether the called form of the operation has this parameter. */
+    /** Returns true if the invoked overload has this parameter. */
     public boolean has(String name) {
         return values.containsKey(name);
     }

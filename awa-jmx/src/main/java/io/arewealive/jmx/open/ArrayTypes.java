@@ -4,7 +4,7 @@ import javax.management.openmbean.ArrayType;
 import javax.management.openmbean.OpenDataException;
 import javax.management.openmbean.OpenType;
 
-/** Creates open types of arrays, without the checked exception of the JDK. */
+/** Creates open types for arrays, without the JDK's checked exception. */
 public final class ArrayTypes {
 
     private ArrayTypes() {}

@@ -14,7 +14,7 @@ import javax.management.openmbean.OpenMBeanOperationInfoSupport;
 import javax.management.openmbean.OpenMBeanParameterInfo;
 import javax.management.openmbean.OpenMBeanParameterInfoSupport;
 
-/** Creates the metadata that JMX clients request from the description of an MBean. */
+/** Builds the {@code MBeanInfo} metadata for JMX clients from an MBean's fields, operations and notifications. */
 final class BeanInfo {
 
     private BeanInfo() {}

@@ -5,7 +5,7 @@ import javax.management.openmbean.ArrayType;
 import javax.management.openmbean.OpenType;
 import javax.management.openmbean.SimpleType;
 
-/** Checks that every element of an MBean has a description, and every number a unit. */
+/** Checks that every element of an MBean has a description, and that every number has a unit. */
 final class Described {
 
     private static final Set<OpenType<?>> NUMBERS = Set.of(

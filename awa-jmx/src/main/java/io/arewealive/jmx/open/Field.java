@@ -19,13 +19,14 @@ import javax.management.openmbean.SimpleType;
 /**
  * A value that can be read from a {@code T}: an item of a {@link Shape}, or an attribute of an {@link OpenBean}.
  *
- * <p>Unknown values are neither omitted nor null: they are an empty string, -1 for an integer, or NaN for a floating-point number.
+ * <p>Unknown values are neither omitted nor null: they are an empty string, -1 for an integer, or NaN for a
+ * floating-point number.
  *
- * @param name in lower camel case; the name of an attribute begins with a capital letter
+ * @param name the name in lower camel case; it is capitalized when the field is used as an attribute
  * @param type a JDK open type
  * @param unit the unit of a number; empty for all other types
  * @param description one sentence, different from the name
- * @param value reads the value; never blocks
+ * @param value reads the value; must not block
  */
 public record Field<T>(
         String name, OpenType<?> type, String unit, String description, Function<? super T, ? extends Object> value) {
@@ -49,7 +50,7 @@ public record Field<T>(
                 row -> column.read(row).map(form::toOpen).orElse(form.unknown()));
     }
 
-    /** Returns the flat name of a nested column: {@code maintenance.until} becomes {@code maintenanceUntil}. */
+    /** Flattens the name of a nested column: {@code maintenance.until} becomes {@code maintenanceUntil}. */
     static String flat(String column) {
         if (column.equals("maintenance.wholeCluster")) {
             return "maintenanceOfCluster"; // existing clients use this name
@@ -63,7 +64,7 @@ public record Field<T>(
         return new Field<>(name, SimpleType.STRING, "", description, value);
     }
 
-    /** Creates a field for an optional string; it is empty if the value is missing. */
+    /** Creates a field for an optional string. A missing value becomes an empty string. */
     public static <T> Field<T> maybeText(
             String name, String description, Function<? super T, ? extends Optional<?>> value) {
         return text(
@@ -85,7 +86,7 @@ public record Field<T>(
         return new Field<>(name, SimpleType.LONG, unit, description, value::applyAsLong);
     }
 
-    /** Creates a field for an optional integer; it is -1 if the value is missing. */
+    /** Creates a field for an optional integer. A missing value becomes -1. */
     public static <T> Field<T> maybeNumber(
             String name, String unit, String description, Function<? super T, OptionalLong> value) {
         return number(
@@ -95,14 +96,14 @@ public record Field<T>(
                 row -> value.apply(row).orElse(UNKNOWN));
     }
 
-    /** Creates a field for an optional floating-point number; it is NaN if the value is missing. */
+    /** Creates a field for an optional floating-point number. A missing value becomes NaN. */
     public static <T> Field<T> maybeReal(
             String name, String unit, String description, Function<? super T, OptionalDouble> value) {
         ToDoubleFunction<T> known = row -> value.apply(row).orElse(Double.NaN);
         return new Field<>(name, SimpleType.DOUBLE, unit, description + " NaN: not known.", known::applyAsDouble);
     }
 
-    /** Creates a field for a byte array, which belongs to the caller. */
+    /** Creates a field for a byte array. The array is not copied, so the JMX caller takes ownership of it. */
     public static <T> Field<T> bytes(String name, String description, Function<? super T, byte[]> value) {
         return new Field<>(name, ArrayTypes.ofBytes(), "bytes", description, value);
     }
@@ -124,7 +125,10 @@ public record Field<T>(
         return new Field<>(name, shape.arrayType(), "", description, row -> shape.rows(value.apply(row)));
     }
 
-    /** Creates a field for a table whose rows already exist; callers receive a copy of the array. */
+    /**
+     * Creates a field for a table whose rows have already been converted to open data. Each read returns a copy of the
+     * array.
+     */
     public static <T> Field<T> madeRows(
             String name, String description, Shape<?> shape, Function<? super T, CompositeData[]> value) {
         return new Field<>(
@@ -140,7 +144,7 @@ public record Field<T>(
         return new Field<>(name, Pairs.TYPE, "", description, row -> Pairs.of(value.apply(row)));
     }
 
-    /** Returns the name of this field as an attribute. */
+    /** Returns the attribute name of this field, which is the capitalized field name. */
     public String attributeName() {
         return attributeName(name);
     }

@@ -14,9 +14,9 @@ import javax.management.openmbean.TabularData;
  * Converts the values of one {@link Kind} to open data and back.
  *
  * @param type the open type
- * @param hint the format of the values, for descriptions
- * @param unknown stands for an unknown value
- * @param unknownHint explains {@code unknown} in descriptions
+ * @param hint the text that explains the value format in a field's description
+ * @param unknown the open data that stands for an unknown value
+ * @param unknownHint the text that explains {@code unknown} in a field's description
  * @param open converts a value to open data
  * @param plain converts open data back to a value
  * @param <V> the type of the values
@@ -59,11 +59,11 @@ record Form<V, O>(
         return open.apply((V) value);
     }
 
-    /** Converts open data back; empty if it stands for an unknown value or has a different type. */
+    /** Converts open data back to a value; empty if the data stands for an unknown value or has the wrong type. */
     @SuppressWarnings("unchecked") // the type has been checked
     Optional<Object> read(Object shown, boolean mayMiss) {
         boolean isUnknown =
-                mayMiss && !unknownHint.isEmpty() && shown.equals(unknown); // false may also be a known value
+                mayMiss && !unknownHint.isEmpty() && shown.equals(unknown); // for a flag, false is also a real value
         return isUnknown || !type.isValue(shown) ? Optional.empty() : Optional.of(plain.apply((O) shown));
     }
 }

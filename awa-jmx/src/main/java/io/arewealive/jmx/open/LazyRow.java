@@ -11,9 +11,10 @@ import javax.management.openmbean.CompositeType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row whose items are computed when they are read, because a table of a thousand nodes is read far less often than it changes.
+ * A row whose items are computed on demand, because a table of a thousand nodes is read far less often than it changes.
  *
- * <p>Serialization replaces it with the JDK's own class, so that clients do not need this one. Immutable if the value is; thread-safe.
+ * <p>Serialization replaces the row with the JDK's {@code CompositeDataSupport}, so that clients do not need this
+ * class. Thread-safe, and immutable if the underlying value is immutable.
  */
 final class LazyRow<T> implements CompositeData, Serializable {
 

@@ -4,20 +4,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that is computed on first use and then kept. Threads that request it at the same time may each compute it; none waits for
- * another.
+ * A lazily computed, cached value. Threads that request the value concurrently may each compute it, but never wait for
+ * each other.
  */
 public final class Once<T> {
 
     private final Supplier<T> source;
     private volatile @Nullable T value;
 
-    /** Creates a value that this source computes. */
+    /** Creates a lazy value that the given supplier computes. */
     public Once(Supplier<T> source) {
         this.source = source;
     }
 
-    /** Returns the value. */
+    /** Returns the value, computing it on first use. */
     public T get() {
         T known = value;
         if (known == null) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An MBean defined by a list of fields and operations. Thread-safe.
  *
- * <p>Attributes that are requested together are read from the same {@code S}, so they are consistent. Values and exceptions are of JDK
- * classes only.
+ * <p>Attributes that are requested together are read from the same {@code S}, so they are consistent. All values and
+ * exceptions are instances of JDK classes.
  */
 public class OpenBean<S> implements DynamicMBean {
 
@@ -44,7 +44,7 @@ public class OpenBean<S> implements DynamicMBean {
      * Returns a builder for an MBean.
      *
      * @param text the description of the MBean, one sentence
-     * @param source supplies the object that the attributes are read from; never blocks
+     * @param source supplies the object that the attributes are read from; must not block
      */
     public static <S> Builder<S> describe(String text, Supplier<? extends S> source) {
         return new Builder<>(text, source);
@@ -105,7 +105,9 @@ public class OpenBean<S> implements DynamicMBean {
         return info;
     }
 
-    /** Returns the key of an operation. An operation can have several forms with different numbers of parameters. */
+    /**
+     * Returns the lookup key of an operation. The key includes the number of parameters, which distinguishes overloads.
+     */
     private static String key(String operation, int parameters) {
         return operation + "/" + parameters;
     }
@@ -118,7 +120,10 @@ public class OpenBean<S> implements DynamicMBean {
         }
     }
 
-    /** Copies the stack trace but not the cause, whose class may be missing on the client. */
+    /**
+     * Copies the original exception's stack trace to its replacement. The original is not attached as the cause,
+     * because its class may be missing on the client.
+     */
     private static RuntimeException plain(RuntimeException plain, RuntimeException original) {
         plain.setStackTrace(original.getStackTrace());
         return plain;

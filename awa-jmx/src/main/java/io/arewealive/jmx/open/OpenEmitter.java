@@ -9,7 +9,7 @@ import javax.management.NotificationFilter;
 import javax.management.NotificationListener;
 import org.jspecify.annotations.Nullable;
 
-/** An {@link OpenBean} that sends notifications synchronously, on the thread of the caller. */
+/** An {@link OpenBean} that sends notifications synchronously, on the calling thread. */
 public final class OpenEmitter<S> extends OpenBean<S> implements NotificationEmitter {
 
     private final NotificationBroadcasterSupport listeners = new NotificationBroadcasterSupport();

@@ -8,12 +8,13 @@ import javax.management.openmbean.OpenType;
 /**
  * An operation of an MBean.
  *
- * @param name in lower camel case
+ * @param name the name in lower camel case
  * @param description one sentence
- * @param impact whether it changes anything
+ * @param impact whether the operation changes anything
  * @param result the open type of the result
- * @param parameters the parameters in their order
- * @param body executes the operation. Expected outcomes are returned; invalid arguments cause an {@link IllegalArgumentException}
+ * @param parameters the parameters in declaration order
+ * @param body executes the operation. Expected outcomes are returned; invalid arguments cause an
+ *     {@link IllegalArgumentException}
  */
 public record Operation(
         String name,

@@ -8,7 +8,10 @@ import javax.management.openmbean.TabularData;
 import javax.management.openmbean.TabularDataSupport;
 import javax.management.openmbean.TabularType;
 
-/** Converts a map of strings to open data in the form that the JDK uses for maps of MXBeans, so that clients recognize it as a map. */
+/**
+ * Converts a map of strings to open data. The layout is the same as for maps in MXBeans, so that JMX clients recognize
+ * the data as a map.
+ */
 final class Pairs {
 
     private static final Shape<Map.Entry<String, String>> ENTRY_SHAPE = Shape.<Map.Entry<String, String>>named(

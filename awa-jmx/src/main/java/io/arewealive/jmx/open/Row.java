@@ -13,7 +13,7 @@ import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.TabularData;
 import org.jspecify.annotations.Nullable;
 
-/** Reads open data on the client, by the names of its fields. */
+/** Reads the fields of open data by name, on the client side. */
 public final class Row {
 
     private final Function<String, @Nullable Object> values;
@@ -32,7 +32,7 @@ public final class Row {
         return new Row(name -> attributes.get(Field.attributeName(name)));
     }
 
-    /** Converts the data to an API record. Items that an older server does not provide are unknown. */
+    /** Converts the data to an API record. Items that an older server does not provide are treated as unknown. */
     public <T> T read(Columns<T> columns) {
         return columns.read(name -> {
             Object shown = values.apply(Field.flat(name));
@@ -51,7 +51,7 @@ public final class Row {
         return get(name, String.class);
     }
 
-    /** Returns an optional string; empty data stands for a missing value. */
+    /** Returns an optional string; an empty string stands for a missing value. */
     public Optional<String> maybeText(String name) {
         return Optional.of(text(name)).filter(text -> !text.isEmpty());
     }
@@ -83,12 +83,12 @@ public final class Row {
         return Double.isNaN(real) ? OptionalDouble.empty() : OptionalDouble.of(real);
     }
 
-    /** Returns a time in ISO-8601. */
+    /** Returns a time, parsed from ISO-8601. */
     public Instant time(String name) {
         return Instant.parse(text(name));
     }
 
-    /** Returns an optional time in ISO-8601; empty data stands for a missing value. */
+    /** Returns an optional time, parsed from ISO-8601; an empty string stands for a missing value. */
     public Optional<Instant> maybeTime(String name) {
         return maybeText(name).map(Instant::parse);
     }

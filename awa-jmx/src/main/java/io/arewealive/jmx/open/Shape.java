@@ -14,7 +14,10 @@ import javax.management.openmbean.CompositeType;
 import javax.management.openmbean.OpenDataException;
 import javax.management.openmbean.OpenType;
 
-/** Maps a {@code T} to a composite type with described items. Immutable. */
+/**
+ * Converts values of type {@code T} to JMX composite data. A list of {@link Field}s defines the items and their
+ * descriptions. Immutable.
+ */
 public final class Shape<T> {
 
     private final List<Field<T>> fields;
@@ -42,7 +45,7 @@ public final class Shape<T> {
         return new Builder<>(name, description);
     }
 
-    /** Returns the fields in their order. */
+    /** Returns the fields in declaration order. */
     public List<Field<T>> fields() {
         return fields;
     }
@@ -67,7 +70,7 @@ public final class Shape<T> {
         }
     }
 
-    /** Converts values to a table whose items are computed when they are read. */
+    /** Converts values to a table whose items are computed on demand. */
     public CompositeData[] rows(Collection<? extends T> values) {
         var rows = new CompositeData[values.size()];
         int i = 0;
@@ -77,7 +80,6 @@ public final class Shape<T> {
         return rows;
     }
 
-    /** Returns the field with this name. */
     Optional<Field<T>> field(String name) {
         return Optional.ofNullable(byName.get(name));
     }
@@ -119,7 +121,7 @@ public final class Shape<T> {
             return this;
         }
 
-        /** Adds the columns of an API record that is a part of the value. */
+        /** Adds the columns of an API record that is nested in the value. */
         public <P> Builder<T> with(Columns<P> columns, Function<? super T, P> part) {
             columns.all().forEach(column -> with(Field.of(column.within(part))));
             return this;

@@ -49,7 +49,7 @@ public final class ChangesSinceShape {
 
     private ChangesSinceShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link ChangesSince}. */
     public static ChangesSince read(Row row) {
         if (row.text("kind").equals("snapshot")) {
             return new Snapshot(

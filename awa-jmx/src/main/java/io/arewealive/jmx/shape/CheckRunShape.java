@@ -24,7 +24,7 @@ public final class CheckRunShape {
 
     private CheckRunShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link CheckRun}. */
     public static CheckRun read(Row row) {
         return new CheckRun(row.text("id"), row.texts("waiting"), row.rows(RESULTS, CheckResult.COLUMNS));
     }

@@ -39,7 +39,7 @@ public final class ClusterStatusShape {
         return shape.build();
     }
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link ClusterStatus}. */
     public static ClusterStatus read(Row row) {
         Sections sections = Sections.EMPTY;
         for (Section<?> section : Section.ALL) {

@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The state of every service, instance, check and package as pairs of texts, for collectors that cannot read arrays of composite data. */
+/**
+ * Provides the state of every service, instance, check and package as a map of strings, for metrics collectors that
+ * cannot read arrays of composite data.
+ */
 public final class Conditions {
 
-    /** The state of something that is down for a known reason, such as maintenance. */
+    /** The state that is reported for a subject that is down for a known reason, such as maintenance. */
     private static final String EXPECTED = "known cause";
 
     private Conditions() {}
 
-    /** Maps the kind and the name to the state. */
+    /** Returns the states, indexed by kind and name, such as {@code service shop}. */
     public static Map<String, String> of(ClusterStatus status) {
         Map<String, String> all = new TreeMap<>();
         status.sections()

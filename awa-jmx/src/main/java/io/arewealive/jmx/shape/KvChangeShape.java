@@ -36,7 +36,7 @@ public final class KvChangeShape {
 
     private KvChangeShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link KvChange}. */
     public static KvChange read(Row row) {
         return new KvChange(
                 row.number("revision"),

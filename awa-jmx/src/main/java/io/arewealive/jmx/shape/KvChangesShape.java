@@ -40,7 +40,7 @@ public final class KvChangesShape {
 
     private KvChangesShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to {@link KvChanges}. */
     public static KvChanges read(Row row) {
         if (row.text("kind").equals("compacted")) {
             return new Compacted(row.number("revision"), row.number("floor"));

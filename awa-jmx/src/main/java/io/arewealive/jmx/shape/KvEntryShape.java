@@ -39,7 +39,7 @@ public final class KvEntryShape {
 
     private KvEntryShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to the result of reading a key. */
     public static Reading<Optional<KvEntry>> read(Row row) {
         return ReadingColumns.read(row, KvEntryShape::readEntry);
     }

@@ -33,7 +33,7 @@ public final class KvListingShape {
 
     private KvListingShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to a directory listing. */
     public static Reading<KvListing> read(Row row) {
         return ReadingColumns.read(
                 row,

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Represents a value by three items: as text if its bytes are valid UTF-8, otherwise as bytes. It is therefore transferred only once and
- * without loss.
+ * Represents the value of a key as three items: a string, a byte array, and a flag that tells which of the two is used.
+ * The string is used if the value is valid UTF-8. Each value is therefore transferred only once and without loss.
  */
 final class KvValues {
 

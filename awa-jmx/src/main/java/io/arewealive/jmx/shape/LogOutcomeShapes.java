@@ -67,7 +67,7 @@ public final class LogOutcomeShapes {
         return outcome instanceof NotNow later ? later.message() : "";
     }
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link BackupOutcome}. */
     public static BackupOutcome readBackup(Row row) {
         return switch (row.text("outcome")) {
             case "ready" ->
@@ -82,7 +82,7 @@ public final class LogOutcomeShapes {
         };
     }
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link SnapshotOutcome}. */
     public static SnapshotOutcome readSnapshot(Row row) {
         return new SnapshotOutcome(row.number("index"), row.text("problem"));
     }

@@ -25,7 +25,7 @@ public record LogPicture(LogStatus status, Once<CompositeData[]> rows, Once<List
                 status, new Once<>(() -> Shapes.LOG_MEMBER.rows(status.members())), new Once<>(() -> lines(status)));
     }
 
-    /** Returns a copy with a newer status. The views of the members are reused if the list of members is still the same. */
+    /** Returns a copy with a newer status. The derived views are reused if the member list is still the same object. */
     @SuppressWarnings("ReferenceEquality") // the published list remains the same object until the next one is published
     public LogPicture with(LogStatus newer) {
         return newer.members() == status.members() ? new LogPicture(newer, rows, lineList) : of(newer);

@@ -22,7 +22,7 @@ public final class LogStatusShape {
 
     private LogStatusShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link LogStatus}. */
     public static LogStatus read(Row row) {
         return row.read(LogStatus.COLUMNS).with(row.rows("members", LogMember.COLUMNS));
     }

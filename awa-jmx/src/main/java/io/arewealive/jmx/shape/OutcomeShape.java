@@ -72,7 +72,7 @@ public final class OutcomeShape {
 
     private OutcomeShape() {}
 
-    /** Converts open data back. */
+    /** Converts open data back to an {@link Outcome}. */
     public static Outcome read(Row row) {
         var id = CommandId.parse(row.text("commandId"));
         long number = row.number("number");

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** The items that the results of all reads from the key-value store have in common. */
+/** The items that are common to the results of all key-value reads. */
 final class ReadingColumns {
 
     private static final String NO_QUORUM = "no-quorum";
@@ -23,10 +23,10 @@ final class ReadingColumns {
     private ReadingColumns() {}
 
     /**
-     * Adds the common items.
+     * Adds the common items to a shape.
      *
-     * @param words the outcome words of a successful read, for the description
-     * @param word returns the outcome word for a value
+     * @param words the possible values of the {@code outcome} item after a successful read, for the item's description
+     * @param word returns the {@code outcome} item for a value that was read successfully
      */
     static <T> Shape.Builder<Reading<T>> add(
             Shape.Builder<Reading<T>> shape, String words, Function<? super T, String> word) {
@@ -58,7 +58,7 @@ final class ReadingColumns {
                 .with(Field.text("message", "Why the read failed; empty if it succeeded.", ReadingColumns::message));
     }
 
-    /** Converts open data back. */
+    /** Converts open data back to a {@link Reading}. */
     static <T> Reading<T> read(Row row, Function<Row, T> value) {
         return switch (row.text("outcome")) {
             case NO_QUORUM -> new NoQuorum<>(row.text("message"));

@@ -62,12 +62,15 @@ public final class StatusView {
         return problemLines.get();
     }
 
-    /** Returns the state of everything that the cluster monitors, by type and name. */
+    /** Returns the state of every service, instance, check and package, indexed by kind and name. */
     public Map<String, String> conditions() {
         return Conditions.of(status);
     }
 
-    /** Returns a section, which is one of the lists in addition to the nodes. */
+    /**
+     * Returns the view of a section. A section is one of the status's lists other than nodes and problems, such as the
+     * services.
+     */
     public SectionView of(Section<?> section) {
         return Objects.requireNonNull(sections.get(section));
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Text format for atomic writes: one line per write, its words separated by spaces. Keys and values are in Base64, or {@code -} if empty;
- * {@code new} stands for the lease that the same call grants.
+ * The text format for a batch of atomic writes: one line per write, with words separated by spaces. Keys and values are
+ * in Base64, or {@code -} if empty. The word {@code new} stands for the lease that the same call grants.
  */
 public final class WriteLines {
 
@@ -24,7 +24,7 @@ public final class WriteLines {
 
     private WriteLines() {}
 
-    /** Formats writes. */
+    /** Formats a batch of writes. */
     public static String of(KvWrite.All all) {
         return all.writes().stream().map(WriteLines::line).collect(Collectors.joining("\n"));
     }
@@ -61,7 +61,7 @@ public final class WriteLines {
     }
 
     /**
-     * Parses writes.
+     * Parses a batch of writes.
      *
      * @throws IllegalArgumentException if a line is invalid
      */

@@ -1,4 +1,4 @@
-/** Converts values of the API to open data, and back on the client. */
+/** Converts API values to JMX open data on the server, and back to API values on the client. */
 @NullMarked
 package io.arewealive.jmx.shape;
 
