@@ -168,7 +168,7 @@ public final class RemoteDriver implements AutoCloseable {
         expiresNanos = sent + answer.waited().plus(answer.valid()).toNanos();
         isLeader = answer.takeover().isPresent() && System.nanoTime() - expiresNanos < 0;
         run.isOn(answer.node());
-        run.tell(answer.takeover().filter(unused -> isLeader));
+        run.tell(isLeader ? answer.takeover() : Optional.empty());
         notifyAll();
     }
 

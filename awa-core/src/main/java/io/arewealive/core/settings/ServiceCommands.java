@@ -150,14 +150,19 @@ public record ServiceCommands(ServiceSettings service) {
     void check(SettingValues values) {
         BiConsumer<String, String> warn = (part, text) ->
                 values.problems().warn(service.prefix() + part, values.origin(service.prefix() + part), text);
-        packageName()
-                .ifPresent(name -> Stream.concat(
-                                LIFECYCLE.stream(), Stream.of("repair").filter(any -> wantsRestart()))
-                        .filter(part -> service.find(part).isPresent())
-                        .forEach(part -> warn.accept(
-                                part,
-                                "it has no effect, because only the package " + name
-                                        + " starts and stops the service")));
+        Optional<String> owner = packageName();
+        if (owner.isPresent()) {
+            String message =
+                    "it has no effect, because only the package " + owner.get() + " starts and stops the service";
+            for (String part : LIFECYCLE) {
+                if (service.find(part).isPresent()) {
+                    warn.accept(part, message);
+                }
+            }
+            if (wantsRestart()) {
+                warn.accept("repair", message);
+            }
+        }
         if (restarts() && !canRestart()) {
             String key = service.prefix() + "repair";
             values.problems()
