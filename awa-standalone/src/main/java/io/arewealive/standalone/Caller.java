@@ -2,7 +2,7 @@ package io.arewealive.standalone;
 
 import java.util.Map;
 
-/** The local user who runs a command, as the author of its changes. */
+/** Names the local user who runs a command. The name is recorded as the author of the command's changes. */
 final class Caller {
 
     private Caller() {}

@@ -3,7 +3,7 @@ package io.arewealive.standalone;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The list of commands in {@code awa --help}, by task. */
+/** The list of commands in {@code awa --help}, grouped by task. */
 final class CommandOverview {
     private static final String TEXT = """
 

@@ -88,7 +88,8 @@ final class DemoCommand implements Callable<Integer> {
         shell.say("Starting three servers on this machine: " + String.join(", ", names) + " ...");
         cluster.start(first, "--first");
         cluster.await(first, "the startup of " + first, START_TIMEOUT, status -> isOnline(status, first));
-        // The first server is no candidate, so that its status page survives the kill.
+        // The first server is not a candidate for the task. It is therefore never killed, and its status page stays
+        // available.
         for (String name : names.subList(1, names.size())) {
             cluster.start(
                     name,
@@ -159,7 +160,10 @@ final class DemoCommand implements Callable<Integer> {
         shell.print(StatusTable.lines(status, false, printing.usesColors(shell.terminal())));
     }
 
-    /** Returns whether the cluster survives the loss of any server, and the task that of its leader. */
+    /**
+     * Returns true if the cluster would survive the loss of any server, and the task would survive the loss of its
+     * leader.
+     */
     private static boolean isReady(ClusterStatus status) {
         return status.voters().size() == SERVER_COUNT
                 && status.sections().of(Section.LEADERSHIPS).stream()

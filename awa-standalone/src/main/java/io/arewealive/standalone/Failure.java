@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param exitCode the exit code of the process
  * @param message the message for the user
- * @param isDefect whether the cause is a defect of the program, so that the stack trace is printed
+ * @param isDefect true if the cause is a bug in the program, in which case the stack trace is printed
  */
 record Failure(int exitCode, String message, boolean isDefect) {
 
@@ -57,7 +57,10 @@ record Failure(int exitCode, String message, boolean isDefect) {
         return new Failure(Exit.FAILED, "unexpected error, please report it: " + failure, true);
     }
 
-    /** Returns the failure of a user who may only read. It names the command, whereas the server only knows the MBean. */
+    /**
+     * Returns the failure for a read-only user who attempted a change. The message names the command; the server's own
+     * message can name only the MBean.
+     */
     static Failure ofReadOnlyUser(String command) {
         return new Failure(
                 Exit.NOT_ALLOWED,

@@ -103,7 +103,7 @@ public final class Main implements Callable<Integer> {
                 Sources::ofProcess);
         var stop = new StopTrigger();
         if (args.length > 0 && args[0].equals(SERVER)) {
-            stop.onSignal(); // first, since a signal may arrive at any time
+            stop.onSignal(); // installed first, because a signal may arrive at any time
         }
         int code;
         try {
@@ -132,7 +132,7 @@ public final class Main implements Callable<Integer> {
                 .forEach((word, subcommand) -> commands.addSubcommand(word, subcommand.get()));
         commands.getSubcommands().values().forEach(Main::addHelp);
         if (OperatingSystem.isWindows() && !shell.terminal().isOutputTerminal()) {
-            // In Git Bash, picocli would write colors even into a pipe.
+            // Turn colors off, because in Git Bash picocli would write them even into a pipe.
             commands.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         }
         return commands.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8))
@@ -202,8 +202,8 @@ public final class Main implements Callable<Integer> {
     }
 
     /**
-     * Returns only the command that the arguments name, if any: creating the options of all commands takes longer than running many a
-     * command.
+     * Returns only the subcommand that the arguments name, or all subcommands if the arguments name none or the command
+     * needs the full list. Building the options of all subcommands takes longer than many commands take to run.
      */
     private static Map<String, Supplier<Object>> selectCommands(
             Map<String, Supplier<Object>> subcommands, String... arguments) {
@@ -236,7 +236,8 @@ public final class Main implements Callable<Integer> {
     }
 
     /**
-     * Returns a failure if the output was not written completely, since an exit code of 0 would tell its reader that nothing is missing.
+     * Returns the exit code, and replaces success with failure if the output could not be written completely. An exit
+     * code of 0 would tell the reader of the output that nothing is missing.
      */
     private static int checkOutput(Shell shell, ParseResult parsed, int code) {
         Optional<String> failure = shell.out().failure().or(shell.err()::failure);
@@ -272,14 +273,17 @@ public final class Main implements Callable<Integer> {
         return last;
     }
 
-    /** Returns whether the exit code of the command reports a state, so that failures need a code of their own. */
+    /**
+     * Returns true if the command's exit code reports a state, such as the health of the cluster. If such a command
+     * fails, it exits with a separate code that cannot be mistaken for a state.
+     */
     private static boolean isStatus(CommandSpec command) {
         return REPORTING_COMMANDS.contains(command.qualifiedName());
     }
 
     /**
-     * Keeps RMI from resolving the name of this machine before its first call, which takes half a minute if the name server does not
-     * respond.
+     * Sets the RMI host name, unless it is already set. Otherwise RMI resolves this machine's name before its first
+     * call, which takes half a minute if the name server does not respond.
      */
     private static void avoidHostNameLookup() {
         if (System.getProperty(RMI_HOST) == null) {
@@ -288,8 +292,9 @@ public final class Main implements Callable<Integer> {
     }
 
     /**
-     * Returns the encoding of the terminal, or UTF-8 instead of ASCII, which applies if no locale is set (cron, ssh) and cannot represent
-     * all of the output. On Windows, a console has its own code page, and redirected output is UTF-8.
+     * Returns the charset for the output, which is normally the encoding of the terminal. ASCII is replaced with UTF-8:
+     * ASCII applies if no locale is set (cron, ssh), and cannot represent all of the output. On Windows, a console has
+     * its own code page, and redirected output is UTF-8.
      */
     private static Charset charset() {
         String name = OperatingSystem.isWindows() ? consoleEncoding() : System.getProperty("native.encoding", "UTF-8");
@@ -297,7 +302,11 @@ public final class Main implements Callable<Integer> {
         return charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
     }
 
-    /** Java 17 sets the older property only for a console. Later versions always set the newer one, to the native encoding without a console. */
+    /**
+     * Returns the encoding of the Windows console, or UTF-8 if stdout is not a console. Java 17 sets
+     * {@code sun.stdout.encoding} only for a console. Later versions always set {@code stdout.encoding}, which is the
+     * native encoding if there is no console.
+     */
     private static String consoleEncoding() {
         String name = System.getProperty("sun.stdout.encoding", System.getProperty("stdout.encoding", "UTF-8"));
         return name.equals(System.getProperty("native.encoding")) ? "UTF-8" : name;

@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes the manual pages, from the same descriptions as the help and {@code awa config rules}. The build of the packages runs it. */
+/**
+ * Writes the man pages, from the same descriptions that the help and {@code awa config rules} show. The build of the
+ * Debian and RPM packages runs this command.
+ */
 @Command(name = "generate-man-pages", hidden = true, description = "Write the man pages to a directory.")
 final class ManPagesCommand implements Callable<Integer> {
 
@@ -136,7 +139,9 @@ final class ManPagesCommand implements Callable<Integer> {
         Files.write(Files.createDirectories(directory.resolve("man" + section)).resolve(name + "." + section), lines);
     }
 
-    /** Returns a text as one line of roff that cannot be taken for a request. */
+    /**
+     * Escapes a text as one line of roff, so that roff cannot mistake the line for a request (a formatting command).
+     */
     private static String escape(String text) {
         String line = text.replace("%n", " ")
                 .replace('\n', ' ')

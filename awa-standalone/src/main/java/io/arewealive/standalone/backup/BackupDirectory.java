@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The scheduled backups in a directory, named {@code CLUSTER-ID-TIME.backup}. The id tells a cluster from an earlier one of the same name, whose
- * backups may be the only copy of its data and are never deleted.
+ * A directory of scheduled backups, whose files are named {@code CLUSTER-ID-TIME.backup}. The id distinguishes a
+ * cluster from an earlier cluster of the same name. Backups of the earlier cluster are never deleted, because they may
+ * be the only copy of its data.
  */
 public record BackupDirectory(Path path) {
 
@@ -60,7 +61,10 @@ public record BackupDirectory(Path path) {
         }
     }
 
-    /** Stores a backup, and then deletes the oldest ones of its cluster. Returns those that could not be deleted. */
+    /**
+     * Stores a backup, and then deletes the oldest backups of the same cluster, so that {@code keep} remain. Returns
+     * the files that could not be deleted.
+     */
     List<Path> add(byte[] content, Instant now, int keep) throws IOException {
         BackupFile backup = BackupFile.read(content);
         String series = backup.cluster() + "-" + backup.clusterId().toString().substring(0, 8);
@@ -79,7 +83,8 @@ public record BackupDirectory(Path path) {
     }
 
     /**
-     * Returns whether all backups are outdated. One from the future, after a change of the clock, does not count.
+     * Returns true if a new backup is due, because no existing backup is recent enough. Backups dated in the future, as
+     * after a clock change, are ignored.
      *
      * @param bootstrap when the cluster was created
      */
@@ -90,7 +95,11 @@ public record BackupDirectory(Path path) {
                         && time.plus(pauseAfter(time, interval, bootstrap)).isAfter(now));
     }
 
-    /** A new cluster is nearly empty and changes fast, so its next backup is due when it is twice as old as at the previous one. */
+    /**
+     * Returns the time from a backup until the next backup is due. A new cluster is nearly empty and changes fast, so
+     * its next backup is due when the cluster's age has doubled. The pause is at least {@link #MIN_EARLY_PAUSE}, but
+     * never longer than {@code interval}.
+     */
     private static Duration pauseAfter(Instant backup, Duration interval, Instant bootstrap) {
         Duration age = Duration.between(bootstrap, backup);
         return Collections.min(List.of(interval, Collections.max(List.of(age, MIN_EARLY_PAUSE))));

@@ -11,7 +11,7 @@ public final class BackupDownload {
     private BackupDownload() {}
 
     /**
-     * Returns the content of the file, which must not be larger than {@code BackupFile.MAX_BYTES}.
+     * Returns the content of the backup file. The backup must not be larger than {@code BackupFile.MAX_BYTES}.
      *
      * @throws IllegalStateException if the node no longer has the backup
      */

@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes a backup whenever the newest one is outdated. A failure is a problem in the status until a backup succeeds. */
+/**
+ * Writes a backup whenever the newest backup is outdated. A failure is reported as a problem in the status until a
+ * backup succeeds.
+ */
 final class BackupSchedule implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
@@ -63,7 +66,9 @@ final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /** Returns why a backup that is due was not written. */
+    /**
+     * Writes a backup if one is due. Returns the reason for a failure; empty if the backup was written or was not due.
+     */
     private Optional<String> backUpIfDue() {
         try {
             Instant now = Instant.now();
@@ -88,7 +93,10 @@ final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /** Tries again between backups, so that the problem lasts as long as its cause. Returns why that has failed. */
+    /**
+     * Retries deleting the old backups that could not be deleted earlier, and returns the reason if that fails again.
+     * This runs between backups, so that the problem is reported exactly as long as its cause lasts.
+     */
     private Optional<String> deleteObsolete() {
         try {
             for (Path file : undeleted) {
@@ -101,7 +109,10 @@ final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /** Returns the time of the first change of the node table. A cluster that has compacted that change is not new. */
+    /**
+     * Returns when the cluster was created, which is the time of the first change of the node table. If that change has
+     * been compacted, the cluster is not new, and the result is {@link Instant#EPOCH}.
+     */
     private Instant bootstrapTime() {
         return context.awa().nodes().changesSince(0, 1) instanceof ChangesSince.Changes first
                         && !first.changes().isEmpty()

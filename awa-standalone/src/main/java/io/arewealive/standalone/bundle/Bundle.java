@@ -14,8 +14,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A zip file of texts that only its owner can read. Each text is masked and limited in length; if a text is unavailable, its entry contains
- * the reason.
+ * A zip file of texts, readable only by its owner. Secrets in each text are masked, and long texts are truncated. If a
+ * text is unavailable, its entry contains the reason.
  */
 public final class Bundle implements AutoCloseable {
 

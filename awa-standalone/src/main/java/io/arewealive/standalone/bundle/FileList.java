@@ -34,7 +34,10 @@ public final class FileList {
         return directory + "\n" + String.join("\n", lines) + "\n";
     }
 
-    /** Unlike {@link Files#walk}, continues after an entry that has vanished or is not readable. */
+    /**
+     * Adds lines for a file and everything below it. Unlike {@link Files#walk}, continues after an entry that has
+     * vanished or is not readable.
+     */
     private static void add(List<String> lines, Path directory, Path file, int depth) {
         lines.add(line(directory, file));
         if (depth < MAX_DEPTH && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {

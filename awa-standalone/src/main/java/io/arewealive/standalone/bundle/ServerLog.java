@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the end of a server's log on stderr, if it is written to a file or to the systemd journal. */
+/** Reads the tail of a server's log, provided that the server's stderr goes to a file or to the systemd journal. */
 public final class ServerLog {
 
     private static final int MAX_BYTES = 512 << 10;
@@ -17,7 +17,7 @@ public final class ServerLog {
 
     private ServerLog() {}
 
-    /** Returns the end of the log of a process, or the reason why it is unavailable. */
+    /** Returns the tail of a process's log, or the reason why the log is unavailable. */
     public static String tail(long pid) {
         Path stderr = Path.of("/proc", Long.toString(pid), "fd", "2");
         try {
@@ -32,7 +32,7 @@ public final class ServerLog {
             long from = Math.max(0, channel.size() - MAX_BYTES);
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MAX_BYTES, channel.size() - from));
             while (bytes.hasRemaining() && channel.read(bytes, from + bytes.position()) >= 0) {
-                // until the buffer is full, or the file was truncated
+                // Read until the buffer is full, or until the end of a file that was truncated meanwhile.
             }
             return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
         }

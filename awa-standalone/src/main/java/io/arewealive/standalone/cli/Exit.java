@@ -1,8 +1,9 @@
 package io.arewealive.standalone.cli;
 
 /**
- * Exit codes that scripts rely on. Those of replicated commands are in {@link io.arewealive.standalone.text.Outcomes}, those of {@code awa
- * status} in {@link io.arewealive.status.Health}.
+ * Exit codes that scripts rely on. The exit codes of replicated commands are in
+ * {@link io.arewealive.standalone.text.Outcomes}, and the exit codes of {@code awa status} are in
+ * {@link io.arewealive.status.Health}.
  */
 public final class Exit {
 
@@ -16,7 +17,7 @@ public final class Exit {
     public static final int CONFIGURATION = 78;
     public static final int INTERRUPTED = 130;
 
-    /** The time of {@code --wait} has expired, and the operation continues. */
+    /** The {@code --wait} time has expired, but the operation continues. */
     public static final int NOT_FINISHED = 124;
 
     private Exit() {}

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An output stream of a command that keeps the cause of a failed write, which a {@code PrintStream} does not. */
+/** An output stream of a command. Unlike a plain {@code PrintStream}, it records the cause of a failed write. */
 public final class Output extends PrintStream {
 
     private final RecordingStream written;
@@ -35,7 +35,7 @@ public final class Output extends PrintStream {
         return new Output(new RecordingStream(new FileOutputStream(stream), isPipe(number)), charset);
     }
 
-    /** Ends the line with LF on every system, so that output does not depend on where a command runs. */
+    /** Ends the line with LF on every operating system, so that the output does not depend on where a command runs. */
     @Override
     public void println(@Nullable String line) {
         print(line + "\n");
@@ -90,8 +90,8 @@ public final class Output extends PrintStream {
         }
 
         /**
-         * Returns whether the reader closed the pipe. The message depends on the locale, but a write to a pipe has no other cause of
-         * failure, except that a non-blocking pipe is full.
+         * Returns true if the write failed because the reader closed the pipe. The exception message depends on the
+         * locale, so any failed write to a pipe counts. The only other possible cause is a full non-blocking pipe.
          */
         boolean isClosedByReader(IOException why) {
             String message = String.valueOf(why.getMessage());

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts a short time: a number of seconds, or a number with a unit as in configuration files. */
+/** Parses a short duration: a number of seconds, or a number with a unit as in configuration files. */
 public final class Seconds implements ITypeConverter<Duration> {
 
     private static final Pattern PATTERN = Pattern.compile("(\\d{1,7}(?:\\.\\d{1,3})?)(ms|s|m|)");

@@ -30,7 +30,10 @@ public record Shell(Output out, Output err, Terminal terminal, Servers servers, 
         err.flush();
     }
 
-    /** Returns whether the standard output is still open. A closed pipe ends commands that print until interrupted. */
+    /**
+     * Returns true if the standard output is still open. Commands that print until interrupted exit when their pipe is
+     * closed.
+     */
     public boolean isRead() {
         return !out.checkError();
     }

@@ -48,7 +48,10 @@ public record Terminal(
                 Terminal::measureScreen);
     }
 
-    /** Returns the size as reported by {@code stty}, since Java has no API for it. If it is unknown, the output is not shortened. */
+    /**
+     * Returns the terminal size as reported by {@code stty}, because Java has no API for it. If the size is unknown,
+     * returns {@link Screen#SCROLLING}, which does not limit the number of rows.
+     */
     private static Screen measureScreen() {
         try {
             Process stty = new ProcessBuilder("stty", "size")
@@ -74,11 +77,11 @@ public record Terminal(
     }
 
     /**
-     * Checks what the file descriptor is connected to; {@code System.console()} covers stdin and stdout together, and behaves differently
-     * between Java versions.
+     * Returns true if the file descriptor is connected to a terminal. Prefers {@code /proc} to
+     * {@code System.console()}, which covers stdin and stdout together, and behaves differently between Java versions.
      */
     @SuppressWarnings(
-            "SystemConsoleNull") // Only a fallback without /proc: at worst a question reads the end of the input.
+            "SystemConsoleNull") // Only a fallback without /proc; at worst, a prompt reads end of file.
     private static boolean isTerminal(int stream) {
         try {
             String target =

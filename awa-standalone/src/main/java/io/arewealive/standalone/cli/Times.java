@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts a time up to days, which requires a unit. */
+/** Parses a duration with a required unit, from seconds up to days. */
 public final class Times implements ITypeConverter<Duration> {
 
     private static final Pattern PATTERN = Pattern.compile("(\\d{1,7})([smhd])");

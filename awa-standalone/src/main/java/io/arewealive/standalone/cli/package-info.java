@@ -1,4 +1,4 @@
-/** What all commands share: terminal, output, exit codes, and the formats of arguments. */
+/** Code that all commands share: terminal, output, exit codes, and argument formats. */
 @NullMarked
 package io.arewealive.standalone.cli;
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Base of the commands that query a running server: their common options. */
+/** Base class of the commands that query a running server. Holds their common options. */
 public abstract class AskingCommand {
 
     private final Shell shell;
@@ -67,7 +67,10 @@ public abstract class AskingCommand {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** Rejects lists with an empty name, for example from an unset variable: an empty list would mean all. */
+    /**
+     * Rejects list options that contain an empty name, for example from an unset shell variable. Such a list could end
+     * up empty, and an empty list means "all".
+     */
     protected void requireFullLists() {
         for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
             boolean isFull = option.splitRegex().isEmpty()

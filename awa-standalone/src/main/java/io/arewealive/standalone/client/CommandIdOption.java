@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The id of a command, which makes it repeatable without being executed twice. */
+/** The {@code --id} option, with which a command can be retried without being executed twice. */
 public final class CommandIdOption {
 
     @Option(
@@ -17,7 +17,7 @@ public final class CommandIdOption {
             description = "Retry an earlier attempt that had this command id. The command is executed at most once.")
     private @Nullable CommandId id;
 
-    /** Returns whether an earlier attempt may have been executed. */
+    /** Returns true if an id was given, which means that an earlier attempt may have been executed. */
     boolean isRepeated() {
         return id != null;
     }

@@ -38,14 +38,14 @@ public final class DataDirectoryFinder {
         this.config = config;
     }
 
-    /** Returns the directory of the option, or else of the settings. */
+    /** Returns the data directory given by the option, or else by the settings, or else the default directory. */
     public Path find(@Nullable Path option) {
         return resolve(findConfigured(option).orElse(DEFAULT_DIRECTORY));
     }
 
     /**
-     * Returns the data directory of a running server, wherever it was started. If no directory is configured and there is none here, this
-     * is the directory of the only server on this machine.
+     * Returns the data directory of a running server, wherever the server was started. If no directory is configured
+     * and the working directory contains no server data, returns the data directory of the only server on this machine.
      */
     public Path findServer(@Nullable Path option, Servers servers) {
         Optional<String> configured = findConfigured(option);
@@ -67,8 +67,9 @@ public final class DataDirectoryFinder {
     }
 
     /**
-     * Returns the data directory of a new server, which need not exist yet. If none is configured, it is that of a server started here,
-     * provided that there are settings here.
+     * Returns the data directory for a new server; the directory need not exist yet. If no directory is configured,
+     * returns the default directory, provided that the working directory contains server settings or that default
+     * directory.
      */
     public Path findNew(@Nullable Path option, Servers servers) {
         Optional<String> configured = findConfigured(option);
@@ -118,7 +119,10 @@ public final class DataDirectoryFinder {
         return configured;
     }
 
-    /** Returns whether there are any configuration files. Reading them takes as long as the rest of a quick command. */
+    /**
+     * Returns true if there are any configuration files. This check avoids loading the configuration needlessly, which
+     * takes as long as the rest of a quick command.
+     */
     private static boolean hasConfigurationFiles(Sources all) {
         return FILES.stream()
                         .anyMatch(name -> Files.exists(all.workingDirectory().resolve(name)))

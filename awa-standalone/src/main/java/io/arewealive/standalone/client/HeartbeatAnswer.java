@@ -45,7 +45,7 @@ public record HeartbeatAnswer(JsonObject response) {
                 && !code().equals(StateCode.NO_HEARTBEAT.code());
     }
 
-    /** Returns the numbers of the actions in the response. */
+    /** Returns the ids of the actions in the response. */
     public Set<Long> ids() {
         Set<Long> ids = new TreeSet<>();
         if (response.get("actions") instanceof JsonArray actions) {

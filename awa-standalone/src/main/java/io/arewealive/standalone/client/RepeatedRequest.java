@@ -5,7 +5,9 @@ import io.arewealive.jmx.RemoteAwaException.Reason;
 import io.arewealive.standalone.cli.Shell;
 import java.util.Optional;
 
-/** Repeats requests for commands that run until interrupted. While the server is unavailable, it waits and retries. */
+/**
+ * Sends the requests of a command that runs until interrupted. While the server is unavailable, it waits and retries.
+ */
 public final class RepeatedRequest {
 
     private static final long RETRY_MILLIS = 500;
@@ -23,7 +25,8 @@ public final class RepeatedRequest {
     }
 
     /**
-     * Returns the response, however long it takes; empty if the standard output was closed.
+     * Sends the request, and retries until the server responds. Returns the response; empty if the standard output was
+     * closed.
      *
      * @param place the last printed position, for example {@code revision 7}
      */

@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /**
- * Credentials and trusted certificates for the server that {@code --at} selects. Both come from the settings: those of the client, or else
- * those of the servers. They are not options, because every user of the machine can read the command lines of processes.
+ * Provides the credentials and trusted certificates for the server that {@code --at} selects. Both come from the client
+ * settings, or else from the server settings. They are not command-line options, because every user of the machine can
+ * read the command lines of processes.
  */
 final class ServerAccess {
 

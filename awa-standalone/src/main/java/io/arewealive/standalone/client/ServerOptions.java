@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that select the server and limit the time to wait. */
+/** Options that select the server and set the timeout. */
 public final class ServerOptions {
 
     @Option(
@@ -59,8 +59,8 @@ public final class ServerOptions {
     }
 
     /**
-     * Returns the data directory. The result is kept for the duration of the command, so that it does not switch to another server while
-     * the selected one is unavailable.
+     * Returns the data directory. The result is cached, so that the command does not switch to another server while the
+     * selected server is unavailable.
      */
     public synchronized Path dataDirectory(Shell shell) {
         if (resolvedDirectory == null) {
@@ -78,7 +78,7 @@ public final class ServerOptions {
         return timeout;
     }
 
-    /** Extends the timeout, for an operation that takes long. */
+    /** Raises the timeout to at least the given duration, for a slow operation. */
     public void waitAtLeast(Duration least) {
         timeout = Collections.max(List.of(timeout, least));
     }
@@ -100,7 +100,11 @@ public final class ServerOptions {
         return ConfigLoader.load(plan(), shell.sources().get());
     }
 
-    /** In the container of an application, the environment has settings with which no standalone server could start. A client needs none of these. */
+    /**
+     * Loads the settings for a JMX client. In an application's container, the environment contains settings that are
+     * invalid for a standalone server. A client needs none of those settings, so if loading fails, it is repeated
+     * without them.
+     */
     private AwaConfig clientSettings(Shell shell) {
         try {
             return settings(shell);

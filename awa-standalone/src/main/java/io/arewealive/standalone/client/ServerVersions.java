@@ -8,10 +8,10 @@ import io.arewealive.status.NodeStatus;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Refuses commands that servers of an early version would ignore or misunderstand. */
+/** Refuses commands that servers of an older version would ignore or misunderstand. */
 public final class ServerVersions {
 
-    /** Servers with an earlier protocol have neither join tokens nor the renewal of keys. */
+    /** The first protocol version that supports join tokens and key rotation. */
     private static final int KEY_EXCHANGE = Protocol.STEADY_RESTARTS;
 
     private ServerVersions() {}

@@ -29,7 +29,7 @@ public final class ServersKeys {
         this.serverOptions = serverOptions;
     }
 
-    /** Returns the keys that the settings name; empty if they name none. */
+    /** Opens the keystore that the settings name; empty if they name no keystore. */
     public static Optional<ClusterKeys> of(Security security) {
         return security.keystore().map(file -> open(file, security.password()));
     }
@@ -56,8 +56,8 @@ public final class ServersKeys {
     }
 
     /**
-     * Returns the keys for queries to other nodes, as a server that is started here would open them; empty if the nodes do not use TLS. If
-     * the settings are invalid, it reports the problems and uses the valid ones.
+     * Returns the keys for querying other nodes, opened as a server started here would open them; empty if the nodes do
+     * not use TLS. If some settings are invalid, reports the problems and uses the valid settings.
      *
      * @throws CommandFailed if keys are required or configured, and cannot be opened; the message names the setting
      */
@@ -83,7 +83,8 @@ public final class ServersKeys {
         try {
             return serverOptions.settings(shell).security();
         } catch (ConfigException e) {
-            // An application has further settings and resources, with which its environment is valid.
+            // Do not report the problems for an embedded node. The application supplies further settings and resources,
+            // which make its environment valid.
             if (!shell.servers().isEmbedded(serverOptions.dataDirectory(shell))) {
                 shell.say("awa: a server cannot start here with these settings:");
                 e.problems().forEach(problem -> shell.say("  " + problem));

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Runs a command of root as the user of the server, who owns the data directory. Root can read every file, so it would miss permission
- * problems of that user.
+ * Reruns a command that root has started as the server's user, who owns the data directory. Root can read every file,
+ * so the command would otherwise miss that user's permission problems.
  */
 public final class ServersUser {
 
@@ -27,7 +27,10 @@ public final class ServersUser {
         this.serverOptions = serverOptions;
     }
 
-    /** Repeats the whole command as that user and returns its exit code; empty if this process already runs as the right user. */
+    /**
+     * Runs the whole command again as the server's user, and returns its exit code. Returns empty if the caller must
+     * run the command itself, because no user switch is needed or the switch failed.
+     */
     public OptionalInt runAsOwner(CommandSpec command) throws InterruptedException {
         Optional<String> user = find();
         if (user.isEmpty()) {

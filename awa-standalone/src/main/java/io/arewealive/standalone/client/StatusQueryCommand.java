@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Base of the commands that only need a snapshot of the cluster. Any node provides one, also a service with an embedded instance of AWA.
+ * Base of the commands that need only a status snapshot of the cluster. Any node can provide the snapshot, including an
+ * application that embeds AWA.
  */
 public abstract class StatusQueryCommand extends AskingCommand implements Callable<Integer> {
 
@@ -42,7 +43,8 @@ public abstract class StatusQueryCommand extends AskingCommand implements Callab
     /**
      * Prints the result and returns the exit code.
      *
-     * @param server the server that provided the snapshot; empty if it is from a node that provides nothing else
+     * @param server the server that provided the snapshot; empty if the snapshot came from a node that answers only
+     *     status queries
      */
     protected abstract int show(ClusterStatus status, Optional<Server> server);
 }

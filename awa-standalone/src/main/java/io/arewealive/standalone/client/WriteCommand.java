@@ -37,7 +37,7 @@ public abstract class WriteCommand extends ServerCommand {
         return exitCode(outcome);
     }
 
-    /** Returns what the number of such a change is called. */
+    /** Returns the term for the number that this kind of change receives: version, revision or index. */
     protected String numberName() {
         return "version";
     }

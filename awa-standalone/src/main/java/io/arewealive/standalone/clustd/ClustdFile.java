@@ -20,14 +20,15 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
- * Reads the unmodified {@code config.yml} of clustd's shell driver: {@code script} with {@code start}, {@code stop}, {@code shell}, {@code
- * cwd} and {@code env}. Its {@code host} and {@code secret} are ignored, since a driver finds its server itself.
+ * Reads the unmodified {@code config.yml} of clustd's shell driver. It uses the section {@code script}, with
+ * {@code start}, {@code stop}, {@code shell}, {@code cwd} and {@code env}. The settings {@code host} and {@code secret}
+ * are ignored, because a driver finds its server itself.
  *
  * @param path the file; {@code cwd} is relative to its directory
  */
 public record ClustdFile(Path path) {
 
-    /** The parser has a similar limit, but checks it only between two values. */
+    /** The maximum file size. The YAML parser has a similar limit, but checks it only between values. */
     private static final int MAX_MEBIBYTES = 3;
 
     private static final String ENV = "script.env.";
@@ -63,7 +64,7 @@ public record ClustdFile(Path path) {
         return Optional.ofNullable(values.get(key)).orElseThrow(() -> wrong(key + " is missing"));
     }
 
-    /** Returns all settings below {@code script} by their full names. */
+    /** Returns all settings below {@code script}, keyed by their full names. */
     private Map<String, String> settings() {
         Map<String, String> values = new TreeMap<>();
         if (load().orElse(null) instanceof MappingNode all) {

@@ -10,9 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * The server side of a connection to the JMX port.
  *
- * <p>A connection that is idle between two calls is closed after a minute; the JDK would wait for two hours. A client on this machine
- * appears to RMI as a remote one: the RMI registry allows every local client to replace the registered object, by another one that could
- * collect passwords.
+ * <p>A connection that is idle between two calls is closed after a minute; the JDK would wait for two hours.
+ *
+ * <p>A client on this machine is reported to RMI with a remote address. The RMI registry allows every local client to
+ * replace the registered object, and a replacement could collect passwords.
  */
 final class AcceptedSocket extends Socket {
 

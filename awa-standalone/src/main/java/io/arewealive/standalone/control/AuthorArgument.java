@@ -10,22 +10,23 @@ import javax.management.MBeanParameterInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the author to calls that change something: the authenticated role or user, followed in parentheses by the author that the client
- * specifies. Operations that record an author have it as the last parameter; calls of a shorter overload are extended with default values
- * for the omitted parameters.
+ * Adds the author argument to MBean calls that change something. The author is the authenticated role or user, followed
+ * in parentheses by the author that the client specifies. Operations that record an author take it as their last
+ * parameter. A call to a shorter overload is redirected to the full operation, with default values for the omitted
+ * parameters.
  */
 record AuthorArgument(String user) {
 
     private static final String AUTHOR = "author";
     private static final int MAX_AUTHOR_LENGTH = 64;
 
-    /** The default text in a text field of JConsole. */
+    /** The placeholder that JConsole puts into the text field of a string parameter. */
     private static final String JCONSOLE_DEFAULT = "String";
 
     /** A call of an operation. Parameters may be null; the operation then rejects them. */
     record Call(List<@Nullable Object> parameters, List<String> signature) {}
 
-    /** Returns the call with an author; unchanged if the operation takes none. */
+    /** Returns the call with the author added, or the unchanged call if the operation takes no author. */
     Call sign(MBeanInfo bean, String operation, Call call) {
         return Arrays.stream(bean.getOperations())
                 .filter(info -> info.getName().equals(operation))

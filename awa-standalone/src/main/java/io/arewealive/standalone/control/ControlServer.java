@@ -12,9 +12,10 @@ import javax.management.MBeanServer;
 import javax.management.remote.JMXConnectorServer;
 
 /**
- * The control port of a server: one JMX connector per role on loopback, on a shared port. Its address and generated passwords are in {@code
- * DATA/run}, in one file per role that only users with that role can read. There is no RMI registry, since other users of the machine could
- * write to it.
+ * The control port of a server, through which local commands connect. It has one JMX connector per role, and all
+ * connectors share one port on loopback. The address and the generated passwords are in {@code DATA/run}, in one file
+ * per role that only users with that role can read. There is no RMI registry, because other users of the machine could
+ * write to a registry.
  */
 public final class ControlServer implements AutoCloseable {
 
@@ -65,7 +66,10 @@ public final class ControlServer implements AutoCloseable {
         files.writePublic(publicInformation);
     }
 
-    /** Creates the connector of a role. The roles share one port: the first takes a free one, the second the same. */
+    /**
+     * Creates the connector of a role. The roles share one port: the first connector picks a free port, and the second
+     * connector reuses that port.
+     */
     private JMXConnectorServer connector(UserRole role, Password password, MBeanServer beans) throws IOException {
         var place = new RoleServer.SocketSettings(sockets.port(), Optional.empty(), sockets);
         return RoleServer.of(LOOPBACK, place, password, new RoleGuard(role, role.word()), beans)
@@ -84,14 +88,14 @@ public final class ControlServer implements AutoCloseable {
             try {
                 connector.stop();
             } catch (IOException e) {
-                // The client does not respond; its connection ends with this process.
+                // The client does not respond; its connection is closed when this process exits.
             }
         }
         connectors.clear();
         try {
             files.delete();
         } catch (IOException e) {
-            // Remaining files refer to a port that is closed; the next start replaces them.
+            // Leftover files are harmless: they refer to a closed port, and the next start replaces them.
         }
     }
 }

@@ -9,17 +9,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * An instance of AWA embedded in a service on this host. Commands reach it through the attach API of its JVM, as JConsole does, which admits the same user and
- * root.
+ * An AWA node that is embedded in an application on this host. Commands reach the node through the JVM's attach API, as
+ * JConsole does. The attach API admits root and the user who owns the process.
  *
- * @param pid the process id of the service
- * @param data the data directory that it has locked
+ * @param pid the process id of the application
+ * @param data the data directory that the node has locked
  */
 record EmbeddedInstance(long pid, Path data) {
 
     private static final String LOCK = "lock";
 
-    /** Finds the instance by its data directory; empty if the directory is not locked, or by a process of another user. */
+    /**
+     * Finds the embedded node that uses a data directory. Returns empty if no embedded node has locked the directory,
+     * or if its process belongs to another user.
+     */
     static Optional<EmbeddedInstance> of(Path data) {
         try {
             String holder = Files.readString(data.resolve(LOCK)).strip();
@@ -27,7 +30,7 @@ record EmbeddedInstance(long pid, Path data) {
                     ? Optional.of(new EmbeddedInstance(Long.parseLong(holder), data))
                     : Optional.empty();
         } catch (IOException e) {
-            return Optional.empty(); // never used, or not readable for this user
+            return Optional.empty(); // the directory was never used, or this user cannot read it
         }
     }
 
@@ -50,7 +53,7 @@ record EmbeddedInstance(long pid, Path data) {
         }
     }
 
-    /** A failure to reach it, with its cause and what to do. */
+    /** Returns the exception for a node that cannot be reached; {@code why} states the cause and the remedy. */
     NoServerException unreachable(String why, Throwable cause) {
         return new NoServerException(
                 "process " + pid + " has an embedded instance with the data directory " + data

@@ -30,7 +30,10 @@ public final class JmxPortExtension implements NodeExtension {
     /** For {@link java.util.ServiceLoader}. */
     public JmxPortExtension() {}
 
-    /** Returns the same name as the interface that registers the beans: without beans there is no port. */
+    /**
+     * Returns the name of the extension that registers the MBeans, so that {@code awa.jmx.enabled=false} disables both
+     * the MBeans and this port.
+     */
     @Override
     public String name() {
         return "jmx";

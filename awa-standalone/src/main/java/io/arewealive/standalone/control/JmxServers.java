@@ -23,7 +23,11 @@ public final class JmxServers implements Servers {
 
     private final String caller;
 
-    /** Creates an instance that names this local user as the author of changes; empty if the user is unknown. */
+    /**
+     * Creates an instance that records a local user as the author of changes.
+     *
+     * @param caller the name of the user; empty if the user is unknown
+     */
     public JmxServers(String caller) {
         this.caller = caller;
     }
@@ -63,13 +67,16 @@ public final class JmxServers implements Servers {
 
     @Override
     public Server at(Access access, Duration timeout) {
-        access.tls().ifPresent(SSLContext::setDefault); // the TLS sockets of RMI cannot be configured in another way
+        access.tls().ifPresent(SSLContext::setDefault); // the only way to configure RMI's TLS sockets
         var server = new RemoteServer(
                 access.address(), access.user(), access.password(), access.tls().isPresent());
         return withAuthor(RemoteAwa.connect(List.of(() -> server), timeout));
     }
 
-    /** Returns the access data of the most powerful role whose file this user can read. */
+    /**
+     * Returns the address and credentials of the most privileged role whose file this user can read. If there are no
+     * such files, looks for an embedded node.
+     */
     private static RemoteServer access(RunFiles files, Path data) {
         Optional<IOException> failure = Optional.empty();
         for (UserRole role : UserRole.values()) {

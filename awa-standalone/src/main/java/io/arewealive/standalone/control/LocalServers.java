@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the standalone servers on this machine, or else the services with an embedded instance of AWA. On Linux, each is recognized by the
- * lock of its data directory, which it keeps open. Users find their own processes, root finds all.
+ * Finds the standalone servers on this machine or, if there are none, the applications that embed AWA. On Linux, a
+ * process's data directory is recognized by the lock file that the process keeps open. Users find their own processes,
+ * and root finds all processes.
  */
 final class LocalServers {
 
@@ -30,8 +31,9 @@ final class LocalServers {
     private LocalServers() {}
 
     /**
-     * Returns the data directories of the running servers, and that of the packaged server, if it exists: when that one is down, a command
-     * must not select another server that happens to run.
+     * Returns the data directories of the running servers, plus the packaged server's data directory if it exists. That
+     * directory is included even while the packaged server is down, so that a command does not select another server
+     * that happens to be running.
      */
     static List<Path> directories() {
         List<Path> servers = Stream.concat(
@@ -57,7 +59,10 @@ final class LocalServers {
         return !isServer(process) && data(process).filter(data::equals).isPresent();
     }
 
-    /** Returns the directory with all links resolved, as in the open files of a process. */
+    /**
+     * Returns the packaged server's data directory, if it exists. Symbolic links are resolved, to match the paths of a
+     * process's open files.
+     */
     private static Optional<Path> packaged() {
         try {
             return Optional.of(Installation.DATA.toRealPath()).filter(Files::isDirectory);
@@ -66,7 +71,7 @@ final class LocalServers {
         }
     }
 
-    /** Returns a user who runs a server here whose data directory is hidden from the current user. */
+    /** Returns the owner of a server on this machine whose data directory the current user cannot see. */
     static Optional<String> ownerOfHidden() {
         return processes(LocalServers::isServer)
                 .filter(process -> data(process).isEmpty())
@@ -92,14 +97,14 @@ final class LocalServers {
         try {
             return isInThisNetwork(process) ? locked(process) : Optional.empty();
         } catch (IOException | DirectoryIteratorException e) {
-            return Optional.empty(); // another user's, or it has ended
+            return Optional.empty(); // the process belongs to another user, or has exited
         }
     }
 
     private static Optional<String> owner(Path process) {
         try {
             Files.readSymbolicLink(process.resolve("cwd"));
-            return Optional.empty(); // in a container, or just starting or ending
+            return Optional.empty(); // the process is accessible, so it is in a container, starting or exiting
         } catch (AccessDeniedException e) {
             return user(process);
         } catch (IOException e) {
@@ -119,7 +124,7 @@ final class LocalServers {
         try {
             return Files.readSymbolicLink(process.resolve("exe")).endsWith(JAVA);
         } catch (IOException e) {
-            return false; // another user's, or it has ended
+            return false; // the process belongs to another user, or has exited
         }
     }
 
@@ -128,11 +133,14 @@ final class LocalServers {
             return new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.ISO_8859_1)
                     .contains(COMMAND);
         } catch (IOException e) {
-            return false; // it has ended
+            return false; // the process has exited
         }
     }
 
-    /** Returns whether a process is in the same network namespace. A server in a container listens on another loopback interface. */
+    /**
+     * Returns true if a process is in the same network namespace as this process. A server in a container listens on
+     * another loopback interface, which commands cannot reach.
+     */
     private static boolean isInThisNetwork(Path process) throws IOException {
         Path network = Path.of("ns", "net");
         return Files.readSymbolicLink(process.resolve(network))

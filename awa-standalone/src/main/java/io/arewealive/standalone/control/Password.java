@@ -11,7 +11,7 @@ import javax.management.remote.JMXPrincipal;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
-/** The credentials of one user; authenticates clients with them. */
+/** Authenticates JMX clients against the name and password of one user. */
 final class Password implements JMXAuthenticator {
 
     private static final int BYTES = 24;

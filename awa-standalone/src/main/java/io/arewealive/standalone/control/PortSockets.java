@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Creates the server sockets of the JMX port: on one address, with TLS if the cluster has keys, for a limited number of connections.
- * Thread-safe.
+ * Creates the server sockets of the JMX port. The sockets listen on one address, use TLS if the cluster has keys, and
+ * accept a limited number of connections. Thread-safe.
  */
 final class PortSockets implements RMIServerSocketFactory, AutoCloseable {
 
-    /** The maximum number of connections; a console uses two or three. */
+    /** The maximum number of connections; a JMX client uses two or three. */
     static final int MAX_CONNECTIONS = 128;
 
     private static final int BACKLOG = 50;
@@ -31,7 +31,8 @@ final class PortSockets implements RMIServerSocketFactory, AutoCloseable {
     /**
      * Creates a factory without any open socket.
      *
-     * @param host the host that clients connect to, in addition to the names and addresses that this machine has itself
+     * @param host the host that clients connect to; the TLS certificate covers this host in addition to the machine's
+     *     own names and addresses
      */
     PortSockets(InetAddress address, String host, Optional<ClusterKeys> keys) {
         this.address = address;
@@ -63,7 +64,6 @@ final class PortSockets implements RMIServerSocketFactory, AutoCloseable {
         };
     }
 
-    /** Returns the number of open connections. */
     int connections() {
         return open.size();
     }
@@ -89,7 +89,10 @@ final class PortSockets implements RMIServerSocketFactory, AutoCloseable {
         return true;
     }
 
-    /** Adds TLS to a connection. The handshake takes place on the thread that first reads, not on the accepting one. */
+    /**
+     * Wraps a connection in TLS if the cluster has keys. The handshake takes place on the thread that first reads from
+     * the connection, not on the accepting thread.
+     */
     private Socket secured(AcceptedSocket accepted) throws IOException {
         if (keys.isEmpty()) {
             return accepted;

@@ -7,12 +7,15 @@ public final class ReadOnlyRefusal {
 
     private ReadOnlyRefusal() {}
 
-    /** Returns the message of a refusal. JMX carries only this text, and clients of other versions recognize the user by its beginning. */
+    /**
+     * Returns the message of a refusal. JMX transmits only this text, and clients of other versions recognize the
+     * read-only user by the beginning of the text.
+     */
     static String text(String user, String operation) {
         return user + " may not " + operation;
     }
 
-    /** Returns whether a request through the control port has failed for that reason. */
+    /** Returns true if a request through the control port failed because this user has only read access. */
     public static boolean isCauseOf(Throwable failure) {
         return failure instanceof RemoteAwaException
                 && failure.getCause() instanceof SecurityException refusal

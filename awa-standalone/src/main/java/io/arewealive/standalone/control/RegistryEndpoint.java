@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The object in the RMI registry, which forwards each client to the connector of its user. That connector verifies the password. */
+/**
+ * The object in the RMI registry. It forwards each client to the connector of the user that the client names, and that
+ * connector verifies the password.
+ */
 final class RegistryEndpoint implements RMIServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryEndpoint.class);

@@ -26,8 +26,9 @@ import javax.management.remote.JMXConnectorServer;
 import javax.rmi.ssl.SslRMIClientSocketFactory;
 
 /**
- * Remote JMX access on a single fixed port: for the registry, in which clients look up {@code jmxrmi}, and for all objects that they obtain
- * from it. Each user has a separate connector behind a common endpoint, with TLS if the cluster has keys. Clients only need the JDK.
+ * Provides remote JMX access on a single fixed port. The port serves both the RMI registry, in which clients look up
+ * {@code jmxrmi}, and all objects that clients obtain from the registry. Each user has a separate connector behind a
+ * common endpoint. Connections use TLS if the cluster has keys. Clients need only the JDK.
  */
 final class RemotePort implements AutoCloseable {
 
@@ -80,7 +81,6 @@ final class RemotePort implements AutoCloseable {
         }
     }
 
-    /** Returns the number of open connections. */
     int connections() {
         return sockets.connections();
     }
@@ -136,7 +136,10 @@ final class RemotePort implements AutoCloseable {
         }
     }
 
-    /** Tells a missing address from a port that is not available. The text of the exception depends on the locale. */
+    /**
+     * Returns true if any port can be opened on the host. This distinguishes a port that is in use from an address that
+     * this machine does not have; the exception message cannot be used, because it depends on the locale.
+     */
     private static boolean canListenOn(String host) {
         try (var socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
             return socket.isBound();

@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restricts the access of a connector to the MBeans by the role of its user.
+ * Restricts a connector's access to the MBeans according to the role of its user.
  *
- * <p>No user can create or remove beans. An operator can use the beans of AWA and those of the Java platform's core. A monitor can read
- * attributes, and call operations that only return information. The system properties and command line arguments of the JVM are hidden,
- * since they may contain secrets.
+ * <p>No user can create or remove MBeans. An operator can use AWA's MBeans and the platform MBeans in the domain
+ * {@code java.lang}. A monitor can read attributes, and can call AWA's operations that only return information.
  *
- * <p>JConsole and VisualVM fail if they cannot read these attributes, or use a diagnostic bean that exists. So the attributes are filtered, and
- * that bean appears not to exist.
+ * <p>The JVM's system properties and command line arguments are hidden, because they may contain secrets. JConsole and
+ * VisualVM fail if they cannot read these attributes, or if the diagnostic command MBean exists but cannot be used. The
+ * attribute values are therefore filtered instead of refused, and that MBean appears not to exist.
  */
 final class RoleGuard implements InvocationHandler {
 
@@ -45,7 +45,10 @@ final class RoleGuard implements InvocationHandler {
             Set.of("createMBean", "registerMBean", "unregisterMBean", "instantiate", "deserialize");
     private static final Set<String> WRITE_METHODS = Set.of("setAttribute", "setAttributes");
     private static final Set<String> HIDDEN_ATTRIBUTES = Set.of("SystemProperties", "InputArguments");
-    /** VisualVM needs these system properties. Other attributes show the version of the JVM anyway. */
+    /**
+     * The system properties that remain visible, because VisualVM needs them. Other attributes reveal the JVM version
+     * anyway.
+     */
     private static final List<String> VERSION_PROPERTIES =
             List.of("java.version", "java.vendor", "java.vm.name", "java.vm.version", "java.vm.vendor", "java.vm.info");
 
@@ -118,13 +121,16 @@ final class RoleGuard implements InvocationHandler {
         }
     }
 
-    /** Logs a rejected attempt to make a change. */
+    /** Logs a rejected attempt to make a change, and returns the exception to throw. */
     private static SecurityException reject(String why) {
         LOG.warn("jmx refused: {}", Printable.of(why));
         return new SecurityException(why);
     }
 
-    /** JMX clients repeat queries such as {@code getThreadInfo} every few seconds, which would flood the log. */
+    /**
+     * Returns true for a query of a platform MBean, such as {@code getThreadInfo}. Refused queries are not logged,
+     * because JMX clients repeat them every few seconds and would flood the log.
+     */
     private static boolean isPlatformQuery(ObjectName bean, String operation) {
         return !isOwn(bean) && operation.startsWith("get");
     }
@@ -174,7 +180,10 @@ final class RoleGuard implements InvocationHandler {
         return shown;
     }
 
-    /** Adds the user as the author to operations that record one, whatever author the client specifies. */
+    /**
+     * Adds the authenticated user as the author to operations that record an author. An author that the client
+     * specifies cannot replace that user.
+     */
     private Object[] withAuthor(String method, Object[] arguments) throws JMException {
         if (!method.equals("invoke") || server == null || !isOwn((ObjectName) arguments[0])) {
             return arguments;

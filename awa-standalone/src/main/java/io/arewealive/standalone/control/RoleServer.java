@@ -13,10 +13,10 @@ import javax.management.remote.rmi.RMIJRMPServerImpl;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
-/** A JMX connector for one user. Only objects of classes that are needed for management are deserialized. */
+/** A JMX connector for one user. It deserializes only the classes that are needed for management. */
 final class RoleServer extends RMIJRMPServerImpl {
 
-    /** Allows arrays for two encoded values of 1 MiB in one call. */
+    /** The deserialization filter for calls. The array limit allows two encoded values of 1 MiB in one call. */
     private static final String OBJECT_FILTER =
             "java.lang.**;java.util.**;javax.management.**;java.rmi.**;javax.security.auth.**;maxdepth=20;maxarray=2300000;!*";
 
@@ -34,8 +34,8 @@ final class RoleServer extends RMIJRMPServerImpl {
     /**
      * The network configuration of connectors.
      *
-     * @param port 0 for any free port
-     * @param callers creates the sockets of the clients; empty for plain ones
+     * @param port the port to listen on; 0 for any free port
+     * @param callers creates the client sockets; empty for plain sockets
      * @param sockets creates the server sockets
      */
     record SocketSettings(
@@ -57,7 +57,7 @@ final class RoleServer extends RMIJRMPServerImpl {
                 RMIConnectorServer.SERIAL_FILTER_PATTERN, OBJECT_FILTER,
                 RMIConnectorServer.CREDENTIALS_FILTER_PATTERN, CREDENTIALS_FILTER);
         var server = new RoleServer(host, place, environment);
-        var url = new JMXServiceURL("rmi", LOOPBACK, 0); // clients use the stub that it contains, not this address
+        var url = new JMXServiceURL("rmi", LOOPBACK, 0); // unused: clients connect through the stub
         var connector = new RMIConnectorServer(url, environment, server, beans);
         connector.setMBeanServerForwarder(guard.forwarder());
         return new CreatedConnector(connector, server);

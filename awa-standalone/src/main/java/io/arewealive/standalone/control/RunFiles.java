@@ -19,7 +19,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The files in {@code DATA/run} with which commands find the server: one per role, and a public one. */
+/** The files in {@code DATA/run} through which commands find the server: one file per role, and one public file. */
 final class RunFiles {
 
     private static final String EVERYONE = "control";
@@ -68,7 +68,10 @@ final class RunFiles {
         return directory.resolve(name + ".properties");
     }
 
-    /** Writes the file atomically. It is never readable by more users than its mode allows. */
+    /**
+     * Writes the file atomically. The temporary file is created with the given mode, so the content is never readable
+     * by other users than the mode allows.
+     */
     private void write(Path file, Set<PosixFilePermission> mode, Map<String, String> texts) throws IOException {
         Path temporary = directory.resolve(file.getFileName() + ".new");
         BusyFiles.deleteIfExists(temporary);

@@ -26,7 +26,7 @@ public interface Servers {
     Server of(Path data, Duration timeout);
 
     /**
-     * Returns the address of the server with this data directory, and the credentials of this user.
+     * Returns the address of the server with this data directory, and this user's credentials for that server.
      *
      * @throws NoServerException if no server runs there
      */

@@ -3,9 +3,10 @@ package io.arewealive.standalone.control;
 import java.io.IOException;
 
 /**
- * Sets the host name that clients of a remote object connect to. RMI has one host name for the whole JVM, and reads it when an object is
- * exported. The objects of the control port must be reachable on loopback, those of the JMX port at its public host. Therefore exports run
- * one at a time, each with its own host, and the previous value is restored.
+ * Sets the host name that clients of a remote object connect to. RMI has one host name for the whole JVM, and reads
+ * that name when an object is exported. The objects of the control port must be reachable on loopback, but the objects
+ * of the JMX port must be reachable at the public host. Exports therefore run one at a time, each with its own host
+ * name, and restore the previous name afterward.
  */
 final class StubHost {
 

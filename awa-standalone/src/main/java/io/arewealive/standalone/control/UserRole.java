@@ -5,7 +5,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Set;
 
-/** The roles of users of the control port. */
+/** The roles of the users of the control port and the JMX port. */
 public enum UserRole {
     /** Can run all commands. */
     OPERATOR("rw-------"),
@@ -18,7 +18,9 @@ public enum UserRole {
         this.mode = mode;
     }
 
-    /** Returns the name of the user and of the file with the password. */
+    /**
+     * Returns the role in lowercase. On the control port, this is also the user name and the name of the password file.
+     */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -61,7 +61,7 @@ public final class DemoCluster implements AutoCloseable {
         }
     }
 
-    /** Enables HTTP and SNMP on the first server, on loopback like everything else here. */
+    /** Enables HTTP and SNMP on the first server. Like the rest of the demo, both listen only on loopback. */
     private void enableInterfaces() throws IOException {
         try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             snmpPort = socket.getLocalPort();
@@ -129,7 +129,10 @@ public final class DemoCluster implements AutoCloseable {
         return find(name).pid();
     }
 
-    /** Starts a server: the first one, one that joins it, or one that already belongs to the cluster. */
+    /**
+     * Starts a server. The options decide whether the server bootstraps the cluster, joins it, or restarts as an
+     * existing member.
+     */
     public synchronized void start(String name, String... options) {
         requireOpen();
         try {
@@ -246,7 +249,7 @@ public final class DemoCluster implements AutoCloseable {
         }
     }
 
-    /** Returns different ports that were free a moment ago. */
+    /** Returns distinct ports that were free a moment ago. */
     private static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {

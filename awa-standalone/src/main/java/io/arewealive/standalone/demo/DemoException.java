@@ -2,7 +2,10 @@ package io.arewealive.standalone.demo;
 
 import java.io.Serial;
 
-/** Thrown when the demo fails; the message ends with the last log lines of the servers. */
+/**
+ * Thrown when the demo fails. After a timeout or an unexpected exit, the message ends with the last log lines of the
+ * servers.
+ */
 public final class DemoException extends RuntimeException {
 
     @Serial

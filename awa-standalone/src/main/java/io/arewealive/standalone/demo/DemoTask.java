@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The work of the demo: a leader task that writes numbered reports, as lines of a file that the servers share. */
 public record DemoTask(Path file) {
 
-    /** The name of its leadership. */
+    /** The name of the task's leadership. */
     public static final String NAME = "report";
 
     private static final long PAUSE_MILLIS = 1_000;
@@ -22,7 +22,7 @@ public record DemoTask(Path file) {
     /** A report, and the node that wrote it. */
     public record Report(int number, String node) {}
 
-    /** Makes a server a candidate for the task, until it ends. */
+    /** Makes a server a candidate for the task until the server stops. */
     public void offer(Awa awa) {
         awa.failover().leadership(NAME).whileLeader(token -> {
             while (true) {

@@ -20,8 +20,8 @@ public record LaunchCommand(List<String> command) {
     }
 
     /**
-     * Returns the command that started this process: the start script, or Java with the same class path. On Windows it is always Java, because
-     * killing a batch file would leave its JVM running.
+     * Returns a command that starts another process like this one: the start script, or Java with the same class path.
+     * On Windows the command is always Java, because killing a batch file would leave its JVM running.
      */
     public static LaunchCommand likeThisProcess(Class<?> main) {
         String home = System.getProperty("awa.home", "");
@@ -39,7 +39,10 @@ public record LaunchCommand(List<String> command) {
                 main.getName()));
     }
 
-    /** Returns whether an environment variable configures the user's own servers, and must not affect those of the demo. */
+    /**
+     * Returns true if an environment variable configures the user's own servers, and therefore must not be passed to
+     * the demo's servers.
+     */
     static boolean isOfUser(String variable) {
         return variable.startsWith("AWA_") && !variable.equals(CLASS_ARCHIVE);
     }

@@ -62,8 +62,8 @@ final class ServerProcess {
     }
 
     /**
-     * Starts the server. It stops by itself when this process ends, since its standard input is closed then. The user's own settings for
-     * servers are ignored.
+     * Starts the server, ignoring the user's own server settings. The server stops by itself when this process exits,
+     * because the server's standard input is then closed.
      */
     void start(LaunchCommand launch, String... options) throws IOException {
         List<String> command = new ArrayList<>(launch.command());

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reports the addresses of this machine, those that the server uses, and their origin. */
+/**
+ * Reports this machine's addresses, the addresses that the server uses, and where each of those settings comes from.
+ */
 final class AddressesCheck {
 
     private static final String SUBJECT = "network";

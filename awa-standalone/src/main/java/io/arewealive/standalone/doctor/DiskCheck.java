@@ -11,7 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks that the data directory is writable, its free space, and the time to sync a block to disk. */
+/**
+ * Checks that the data directory is writable and has enough free space, and measures the time to sync a block to disk.
+ */
 final class DiskCheck {
 
     private static final String SUBJECT = "data";

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Asks the fence devices of the other nodes for their status. Nothing is switched. */
+/** Queries the status of the other nodes' fence devices. No node is powered off or on. */
 final class FenceCheck {
     private static final String SUBJECT = "fence";
 
@@ -88,7 +88,7 @@ final class FenceCheck {
         try {
             return FileModes.of(file).contains(PosixFilePermission.OTHERS_READ);
         } catch (IOException e) {
-            return false; // reported as a file that cannot be read
+            return false; // an unreadable file is reported elsewhere
         }
     }
 }

@@ -19,10 +19,13 @@ record Handshake(Optional<AwaConfig> config) {
     private static final String SUBJECT = "peer";
     private static final int TIMEOUT_MILLIS = 3_000;
 
-    /** Repeated because a busy server closes a connection whose handshake takes too long; the next one is faster. */
+    /**
+     * The handshake is retried because a busy server closes a connection whose handshake takes too long. The next
+     * handshake is faster.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
-    /** Returns the result; empty if this node has no keys. */
+    /** Tests the handshake with a peer, and returns the finding; empty if this node has no keys. */
     Optional<Finding> with(String where, InetAddress address, int port) {
         return config.map(AwaConfig::security)
                 .filter(security -> security.keystore().isPresent())
@@ -48,7 +51,10 @@ record Handshake(Optional<AwaConfig> config) {
         return failed(where, address.getAddress().getHostAddress(), last);
     }
 
-    /** Returns the finding for a failed handshake. It only blames the keys if one side has seen those of the other. */
+    /**
+     * Returns the finding for a failed handshake. The finding does not blame the keys after a timeout or a closed
+     * connection, because neither side may have seen the other side's certificate.
+     */
     static Finding failed(String where, String address, Exception failure) {
         if (failure instanceof SocketTimeoutException || isConnectionClosed(failure)) {
             String what = isConnectionClosed(failure)

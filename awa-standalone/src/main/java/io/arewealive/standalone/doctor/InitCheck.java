@@ -3,8 +3,8 @@ package io.arewealive.standalone.doctor;
 import java.util.List;
 
 /**
- * Warns if the server is process 1 of its container. In that case ended child processes are not reaped, and {@code kill -0} still finds
- * them.
+ * Warns if the server is process 1 of its container. In that case, child processes that have exited are not reaped, and
+ * {@code kill -0} still finds them.
  */
 final class InitCheck {
 

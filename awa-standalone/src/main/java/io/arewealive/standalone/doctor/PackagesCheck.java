@@ -11,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the control files, and that the server can manage service addresses if any are allowed: its capabilities, and the required programs. */
+/**
+ * Checks the control files. If the settings allow virtual IP addresses, also checks that the server has the
+ * capabilities and the programs to manage them.
+ */
 final class PackagesCheck {
 
     private static final String SUBJECT = "packages";
@@ -41,7 +44,7 @@ final class PackagesCheck {
 
     private static List<Finding> addresses(DoctorContext context) {
         if (context.config().flatMap(config -> config.setting(NETWORKS)).isEmpty()) {
-            return List.of(); // no service addresses are allowed here
+            return List.of(); // the settings allow no virtual IP addresses
         }
         String process = context.pid().isPresent() ? Long.toString(context.pid().getAsLong()) : "self";
         List<Finding> found = new ArrayList<>();
@@ -66,7 +69,7 @@ final class PackagesCheck {
         boolean isRoot = user.find() && user.group(1).equals("0");
         Matcher bounding = BOUNDING.matcher(status);
         boolean isAllowed =
-                has(isRoot ? bounding : ambient); // programs run by root receive the capabilities in its bounding set
+                has(isRoot ? bounding : ambient); // programs that root runs get the capabilities in the bounding set
         return isAllowed
                 ? Finding.ok(SUBJECT, "the server can add virtual IP addresses to this machine")
                 : Finding.fail(

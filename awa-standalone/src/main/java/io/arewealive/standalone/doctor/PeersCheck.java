@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks whether peers are reachable from here, and this machine from them. */
+/** Checks whether this machine can reach its peers, and whether the peers can reach this machine. */
 final class PeersCheck {
 
     private static final String SUBJECT = "peer";
@@ -73,14 +73,17 @@ final class PeersCheck {
         }
     }
 
-    /** Returns whether to test the TLS handshake. It would fail if the server runs without keys, on loopback or by configuration. */
+    /**
+     * Returns true if the TLS handshake should be tested. The test is skipped if the local server runs without keys, on
+     * loopback or by configuration, because the handshake would fail.
+     */
     private static boolean usesTls(DoctorContext context) {
         return context.status().map(status -> status.security().equals("tls")).orElse(true);
     }
 
     /**
-     * Checks the opposite direction. It can only be verified if that server has opened a connection to this one; servers keep such
-     * connections open.
+     * Checks whether the peer can reach this machine. This can be verified only if the peer has opened a connection to
+     * the local server; servers keep such connections open.
      */
     private static Finding checkInbound(HostPort peer, InetAddress[] addresses, DoctorContext context) {
         String cannot = "cannot test from here whether " + peer + " can reach this machine: ";

@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the node's port: the running server responds there, or the port is free for one. */
+/** Checks that the running server responds on the node's port or, if no server is running, that the port is free. */
 final class PortCheck {
 
     private static final String SUBJECT = "port";

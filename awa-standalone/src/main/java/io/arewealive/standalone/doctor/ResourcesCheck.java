@@ -18,7 +18,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Checks the resources of the packages against their agents, and that the server has the rights which agents and the watchdog need. */
+/**
+ * Validates the resources of the packages against their resource agents, and checks that the server has the privileges
+ * that the agents and the watchdog need.
+ */
 final class ResourcesCheck {
     private static final String SUBJECT = "resources";
     private static final String DROP_IN =
@@ -64,7 +67,9 @@ final class ResourcesCheck {
                 .orElse(value.equalsIgnoreCase(PackageVariables.FALLBACK));
     }
 
-    /** Only the server opens the device, because that arms it. */
+    /**
+     * Checks that the watchdog device exists. The check does not open the device, because opening it arms the watchdog.
+     */
     private static Finding watchdog(Path device) {
         return Files.exists(device)
                 ? Finding.ok(

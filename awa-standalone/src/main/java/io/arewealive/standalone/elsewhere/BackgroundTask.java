@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Runs a task on a separate thread, for callers that may not wait for its end. */
+/** Runs a task on a separate thread, for callers that might stop waiting before the task completes. */
 public final class BackgroundTask {
 
     private BackgroundTask() {}
@@ -24,12 +24,12 @@ public final class BackgroundTask {
         return result;
     }
 
-    /** Waits until one of the tasks ends, successfully or not. */
+    /** Waits until either task completes, successfully or not. */
     public static void await(CompletableFuture<?> one, CompletableFuture<?> other) throws InterruptedException {
         try {
             CompletableFuture.anyOf(one, other).get();
         } catch (ExecutionException e) {
-            // reported by result()
+            // result() reports the failure.
         }
     }
 

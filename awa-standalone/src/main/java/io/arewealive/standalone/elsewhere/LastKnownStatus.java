@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Creates a status from the node table in a data directory. The state of all nodes is unknown since the time of that table. */
+/**
+ * Creates a status from the node table that is saved in a data directory. Every node's state is shown as unknown since
+ * the time of that table.
+ */
 final class LastKnownStatus {
 
     private static final NodeId UNKNOWN_NODE = new NodeId(new UUID(0, 0));
@@ -24,8 +27,8 @@ final class LastKnownStatus {
      * Returns the status.
      *
      * @param others why no other node provided a status
-     * @param reasons why the state of a node is unknown, by name
-     * @param startCommand starts the local server
+     * @param reasons why the state of a node is unknown, by node name
+     * @param startCommand the command that starts the local server
      */
     static ClusterStatus of(KnownNodes known, String others, Map<String, String> reasons, String startCommand) {
         NodeId self = known.nodes().stream()

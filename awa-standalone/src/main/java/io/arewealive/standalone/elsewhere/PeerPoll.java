@@ -24,11 +24,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Queries all other nodes in parallel, in random order. The first response from a node with a quorum is used immediately. After any other
- * response, better ones are awaited for a moment, since it may come from the minority side of a network partition.
+ * Queries all other nodes in parallel, in random order. The first response from a node with a quorum is used
+ * immediately. A response without a quorum may come from the minority side of a network partition, so the poll then
+ * waits briefly for a better response.
  *
  * @param answer the best response that arrived in time
- * @param failures why other nodes did not respond, by name
+ * @param failures why other nodes did not respond, by node name
  */
 record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
 
@@ -60,7 +61,7 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
         return of(known, client, TOTAL_TIMEOUT);
     }
 
-    /** Queries all nodes with a different total timeout. */
+    /** Queries all other nodes, with the given total timeout. */
     static PeerPoll of(KnownNodes known, StatusClient client, Duration timeout) throws InterruptedException {
         List<KnownNodes.Row> others = new ArrayList<>(known.nodes());
         others.removeIf(row -> row.name().equals(known.self()));
@@ -80,7 +81,10 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
         }
     }
 
-    /** Queries the node that owns the data directory: it may be a service with an embedded instance, which has no control port. */
+    /**
+     * Queries the node that owns the data directory. That node may be embedded in an application, in which case it is
+     * running but has no control port.
+     */
     static CompletableFuture<Optional<Response>> self(KnownNodes known, StatusClient client) {
         return BackgroundTask.call(
                 "awa-self-poll",

@@ -29,18 +29,20 @@ public final class PeerStatus {
     }
 
     /**
-     * The obtained status.
+     * A status and its origin.
      *
      * @param status the status
-     * @param isLive whether a node provided it; otherwise it is the last known one, and all states in it are unknown
-     * @param isOwn whether it comes from the node that owns the data directory
-     * @param source a description of its origin
+     * @param isLive true if a node provided the status; false for the last known status, in which all node states are
+     *     unknown
+     * @param isOwn true if the status comes from the node that owns the data directory
+     * @param source a description of the origin
      */
     public record View(ClusterStatus status, boolean isLive, boolean isOwn, String source) {}
 
     /**
-     * Queries the node that owns the directory, since it may be a service with an embedded instance, and the other nodes, for at most two
-     * seconds. Without any response, returns the last known status, with the reasons.
+     * Queries the other nodes, and also the node that owns the directory, which may be embedded in an application.
+     * Waits up to two seconds for the other nodes, and then briefly for the owning node. If no node responds, returns
+     * the last known status with the reasons.
      */
     public View ask(Optional<ClusterKeys> keys) throws InterruptedException {
         var client = new StatusClient(keys, TIMEOUT);
@@ -78,7 +80,7 @@ public final class PeerStatus {
         }
     }
 
-    /** Returns the last known status if the other nodes cannot be queried. */
+    /** Returns the last known status, for the case that the other nodes cannot be queried. */
     public View lastKnown(String why) {
         String others = "the other nodes were not queried: " + why;
         return new View(LastKnownStatus.of(known, others, Map.of(), startCommand), false, false, others);

@@ -9,17 +9,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Adds a problem to the status of another node that explains its origin, and says where its remedies work. */
+/**
+ * Adapts another node's status for display on this host. Adds a problem that says where the status comes from, and adds
+ * to each remedy where its commands must be run.
+ */
 final class RemoteStatus {
 
     private RemoteStatus() {}
 
     /**
-     * Returns the status with that problem.
+     * Returns the status with the added problem and the adapted remedies.
      *
      * @param self the node that should have responded
-     * @param source the node that did
-     * @param startCommand starts the local server
+     * @param source the node that responded instead
+     * @param startCommand the command that starts the local server
      */
     static ClusterStatus of(ClusterStatus seen, String self, String source, String startCommand) {
         boolean maintained = seen.nodes().stream()

@@ -7,8 +7,9 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 
 /**
- * Suppresses the internal messages of JGroups below level error, such as join timeouts and unknown addresses: AWA reports their
- * consequences itself. JGroups also logs under the names of AWA's subclasses, so AWA's own messages are recognized by their prefix.
+ * Suppresses JGroups' internal messages below the error level, such as join timeouts and unknown addresses, because AWA
+ * reports their consequences itself. JGroups also logs under the names of AWA's subclasses, so AWA's own messages are
+ * recognized by their prefix.
  */
 final class LibraryFilter extends Filter<ILoggingEvent> {
 
@@ -19,7 +20,8 @@ final class LibraryFilter extends Filter<ILoggingEvent> {
     /**
      * Creates a filter.
      *
-     * @param channel the logger of the package that extends JGroups; with level debug all messages pass, for troubleshooting
+     * @param channel the logger of the package that extends JGroups; if it is set to debug, all messages pass, for
+     *     troubleshooting
      */
     LibraryFilter(Logger channel) {
         this.channel = channel;

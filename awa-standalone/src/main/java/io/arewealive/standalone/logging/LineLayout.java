@@ -7,8 +7,9 @@ import ch.qos.logback.core.LayoutBase;
 import java.time.Instant;
 
 /**
- * Formats an event as one line with the time in UTC, the level and the message, followed by an exception and the place where it was thrown.
- * Logback's pattern layout could do the same, but parsing a pattern takes a twentieth of the startup time.
+ * Formats an event as one line with the time in UTC, the level and the message. An exception follows with the top frame
+ * of its stack trace. Logback's pattern layout could do the same, but parsing a pattern takes a twentieth of the
+ * startup time.
  */
 final class LineLayout extends LayoutBase<ILoggingEvent> {
 

@@ -55,7 +55,7 @@ public final class StderrLog extends ContextAwareBase implements Configurator {
         }
     }
 
-    /** Passes all following log lines to a writer, unless logging is configured in another way. */
+    /** Passes all subsequent log lines to a writer. Does nothing if a custom logging configuration is in use. */
     static void writeBy(Consumer<String> writer) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(ErrAppender.NAME)

@@ -9,16 +9,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sends an email when this node becomes leader. There is one email per change, since a new leader implies the end of the previous one. If
- * it is uncertain whether an email was accepted, it is sent again with the same message id, so that mail programs can recognize the
- * duplicate.
+ * Sends an email when this node becomes leader. There is one email per leader change, because a new leader implies that
+ * the previous leader has stepped down. If it is uncertain whether an email was accepted, the email is sent again with
+ * the same message id, so that mail programs can recognize the duplicate.
  */
 final class MailDriver implements Driver {
 
     private final String name;
     private final Mailer mailer;
 
-    /** @param name the name of the driver */
     MailDriver(String name, Mailer mailer) {
         this.name = name;
         this.mailer = mailer;
@@ -34,7 +33,10 @@ final class MailDriver implements Driver {
         return mailer.timeout();
     }
 
-    /** Recipients that the server rejects are reported in the status, and do not prevent the delivery to others. */
+    /**
+     * Sends the email. If the mail server rejects some recipients, the other recipients still get the email, and the
+     * rejection is reported in the status.
+     */
     @Override
     public void start(Takeover takeover) throws MessagingException {
         String id = "<awa." + takeover.leadership() + "." + takeover.token() + "." + name + "@" + takeover.node() + ">";
@@ -47,7 +49,7 @@ final class MailDriver implements Driver {
 
     @Override
     public void stop(Takeover takeover) {
-        // the next leader sends an email
+        // Nothing to do: the next leader sends an email.
     }
 
     private static String subject(Takeover takeover) {

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How AWA is installed on this machine: by a Debian or RPM package, which has one server as a systemd service, or in any other way. */
+/**
+ * Describes how AWA is installed on this machine: by a Debian or RPM package, or in any other way. A package provides
+ * one server, the "packaged server", as a systemd service.
+ */
 public record Installation(boolean isPackage) {
 
     /** The data directory of the packaged server. */
@@ -23,7 +26,7 @@ public record Installation(boolean isPackage) {
     private static final String SYSTEMCTL = "systemctl";
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Returns the installation from which a process with these sources runs. */
+    /** Returns the installation that a process runs from, as indicated by the system property {@code awa.home}. */
     public static Installation of(Sources sources) {
         return new Installation(HOME.equals(sources.systemProperties().get("awa.home")));
     }
@@ -33,7 +36,7 @@ public record Installation(boolean isPackage) {
         return isPackage && data.equals(DATA);
     }
 
-    /** Returns the style whose commands work for the server of a data directory. */
+    /** Returns the remedy style whose suggested commands work for the server with this data directory. */
     public RemedyStyle remedyStyle(Path data) {
         return isPackagedServer(data) && hasSystemd() ? RemedyStyle.SERVICE_COMMANDS : RemedyStyle.COMMANDS;
     }
@@ -43,7 +46,10 @@ public record Installation(boolean isPackage) {
         return List.of("awa.data=" + DATA, "awa.backup.directory=/var/backups/awa");
     }
 
-    /** Returns the command with which this user starts the server of a data directory. The packaged one then also starts after each boot. */
+    /**
+     * Returns the command with which this user can start the server of a data directory. For the packaged server, the
+     * command also enables the service at boot.
+     */
     public static String startCommand(Path data) {
         if (!data.equals(DATA) || !hasSystemd()) {
             return "awa server --data " + CommandText.argument(data);
@@ -53,7 +59,10 @@ public record Installation(boolean isPackage) {
                 : asRoot("awa init --cluster NAME") + " for a new cluster, or awa join for an existing one";
     }
 
-    /** Returns a command that needs root, in the form for this user. The user of the service cannot use sudo. */
+    /**
+     * Formats a command that needs root for the current user. The service's user cannot use sudo, and gets a note
+     * instead.
+     */
     private static String asRoot(String command) {
         if (Ownership.isRoot()) {
             return command;
@@ -65,7 +74,10 @@ public record Installation(boolean isPackage) {
         return USER.equals(System.getProperty("user.name"));
     }
 
-    /** Returns the command for root after which the packaged server belongs to no cluster. It deletes nothing. */
+    /**
+     * Returns a root command that resets the packaged server, so that it belongs to no cluster. The command moves the
+     * data and keys aside, and deletes nothing.
+     */
     public static String resetCommand() {
         String previous = DATA + ".old";
         return (Ownership.isRoot() || isServiceUser() ? "" : "sudo ") + "sh -c '" + SYSTEMCTL
@@ -78,7 +90,10 @@ public record Installation(boolean isPackage) {
         return Files.isDirectory(Path.of("/run/systemd/system"));
     }
 
-    /** Starts or restarts the service, also after each boot, and returns whether it is ready. Messages of systemd go to the terminal. */
+    /**
+     * Enables the service at boot, starts or restarts it, and returns true if it is ready. Messages from systemd go to
+     * the terminal.
+     */
     public static boolean startService() throws InterruptedException {
         return systemctl("enable", "--quiet", "awa") && systemctl("restart", "awa");
     }

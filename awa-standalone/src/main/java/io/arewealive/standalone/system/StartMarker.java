@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file in an empty data directory that passes an option to the first start of the packaged server, whose command line is fixed. Unlike a setting,
- * it is lost together with the data, so that it cannot take effect a second time.
+ * A file in an empty data directory that passes an option to the first start of the packaged server, whose command line
+ * is fixed. Unlike a setting, a marker is lost together with the data, so it cannot take effect a second time.
  */
 public enum StartMarker {
     /** Makes the server bootstrap a cluster. */
     FIRST("first-start", "--first"),
-    /** Makes the server replace the offline node of its name. */
+    /** Makes the server replace the offline node with the same name. */
     REPLACE("replace-node", "--replace");
 
     private final String fileName;
@@ -32,7 +32,7 @@ public enum StartMarker {
     /** Creates the marker, and the data directory if it is missing. */
     public void create(Path dataDirectory) throws IOException {
         Path file = Files.createDirectories(dataDirectory).resolve(fileName);
-        BusyFiles.deleteIfExists(file); // it could be a link
+        BusyFiles.deleteIfExists(file); // an existing file could be a link
         Files.createFile(file);
         Ownership.transferToOwner(dataDirectory);
     }

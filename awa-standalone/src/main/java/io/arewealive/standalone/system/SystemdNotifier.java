@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports to systemd that the server is ready and alive; does nothing outside of a unit of {@code Type=notify}. It runs {@code systemd-notify},
- * because Java has no Unix datagram sockets. Not thread-safe.
+ * Reports to systemd that the server is ready and alive. Does nothing unless the server runs in a unit with
+ * {@code Type=notify}. The notifier runs {@code systemd-notify}, because Java has no Unix datagram sockets. Not
+ * thread-safe.
  */
 public final class SystemdNotifier {
 
@@ -30,14 +31,16 @@ public final class SystemdNotifier {
         return isEnabled;
     }
 
-    /** Reports that the start is complete. */
+    /** Reports that startup is complete. */
     public void ready() {
         if (isEnabled) {
             send("READY=1");
         }
     }
 
-    /** Resets the watchdog, which restarts the server when this is not called for {@code WatchdogSec}. */
+    /**
+     * Resets the systemd watchdog, which restarts the server if this method is not called within {@code WatchdogSec}.
+     */
     public void alive() {
         if (hasWatchdog) {
             send("WATCHDOG=1");

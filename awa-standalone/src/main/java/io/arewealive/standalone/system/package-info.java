@@ -1,4 +1,4 @@
-/** The installation by a Debian or RPM package, and systemd. */
+/** Support for installations by a Debian or RPM package, and for systemd. */
 @NullMarked
 package io.arewealive.standalone.system;
 

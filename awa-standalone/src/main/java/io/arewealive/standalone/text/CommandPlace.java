@@ -2,15 +2,24 @@ package io.arewealive.standalone.text;
 
 import java.util.regex.Pattern;
 
-/** Says where the commands in a message of the cluster work, for a host whose own server does not run. */
+/**
+ * Adds a note to a message from the cluster that says where to run the suggested commands. The note is needed on a host
+ * whose own server is not running.
+ */
 public final class CommandPlace {
 
-    /** The excluded commands need no running server, and their messages name their place. */
+    /**
+     * Matches an {@code awa} command that needs a running server. The excluded commands need no server, and their
+     * messages already say where to run them.
+     */
     private static final Pattern COMMAND = Pattern.compile("\\bawa (?!status|server|driver|init|join)[a-z]");
 
     private CommandPlace() {}
 
-    /** Returns the message with a note that its commands must run in that place, if it has any. */
+    /**
+     * Returns the message with a note that its commands must be run on {@code place}. A message without such commands
+     * is returned unchanged.
+     */
     public static String addTo(String message, String place) {
         return COMMAND.matcher(message).find() ? message + " (run the command on " + place + ", not here)" : message;
     }

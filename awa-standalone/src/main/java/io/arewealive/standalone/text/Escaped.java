@@ -14,12 +14,12 @@ public final class Escaped {
 
     private Escaped() {}
 
-    /** Returns the whole value; newlines and tabs are harmless and remain. */
+    /** Returns the whole value, escaped. Newlines and tabs are harmless, and are kept. */
     public static String lines(KvValue value) {
         return value.utf8().map(text -> escape(text, true)).orElseGet(() -> bytes(value.bytes()));
     }
 
-    /** Returns the beginning of the value on one line. */
+    /** Returns the beginning of the value, escaped to fit on one line. */
     public static String line(KvValue value) {
         String text = value.utf8().orElseGet(() -> bytes(value.bytes()));
         if (text.codePointCount(0, text.length()) <= MAX_CHARACTERS) {

@@ -51,7 +51,7 @@ public final class ExecText {
         return lines;
     }
 
-    /** Returns the same as JSON. */
+    /** Returns the available commands and the past executions as JSON. */
     public static JsonObject json(Exec exec) {
         return Json.createObjectBuilder()
                 .add("mode", Words.of(exec.mode()))

@@ -25,7 +25,10 @@ public final class HistoryJson {
 
     private HistoryJson() {}
 
-    /** Returns the whole history. Unknown values are {@code null}, and so is {@code to} of a period that has not ended. */
+    /**
+     * Returns the whole history. Unknown values are {@code null}, and so is the {@code to} field of a period that has
+     * not ended.
+     */
     public static JsonObject of(History history) {
         return Json.createObjectBuilder()
                 .add("schema", SCHEMA)

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
- * Formats a history as text: the availability of each node, all outages, then the availability and the placements of packages and
- * leaderships.
+ * Formats a history as text: first the availability and outages of the nodes, then the availability and placements of
+ * packages, leaderships, services and checks.
  */
 public final class HistoryTable {
 
@@ -123,13 +123,16 @@ public final class HistoryTable {
         return table;
     }
 
-    /** The percentage leaves out unobserved time, which may hide an outage. */
+    /**
+     * Formats the availability, followed by the unobserved time if there is any. The percentage excludes unobserved
+     * time, which may hide an outage.
+     */
     private static String availability(OptionalDouble percent, Duration unobserved) {
         boolean isPartial = percent.isPresent() && unobserved.toSeconds() > 0;
         return percent(percent) + (isPartial ? " (" + length(unobserved) + " unobserved)" : "");
     }
 
-    /** Rounds down, since 100 % would deny an outage. */
+    /** Formats a percentage, rounded down, because rounding up to 100 % would hide an outage. */
     private static String percent(OptionalDouble percent) {
         return percent.isPresent()
                 ? String.format(Locale.ROOT, "%.3f %%", Math.floor(percent.getAsDouble() * 1_000) / 1_000)

@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 /** Writes {@link NagiosObjects} in the syntax of Icinga 2. */
 record IcingaObjects(NagiosObjects objects) {
 
-    /** The default notification rules apply only to hosts that have this variable, and to the services of these hosts. */
+    /**
+     * Sets the contacts of a host. Icinga's default notification rules apply only to hosts that have this variable, and
+     * to their services.
+     */
     private static final String HOST_CONTACTS = "  vars.notification[\"mail\"] = { groups = [ \"icingaadmins\" ] }";
 
     List<String> lines() {
@@ -33,7 +36,8 @@ record IcingaObjects(NagiosObjects objects) {
                 "    \"--min-online\" = \"$awa_min_online$\"",
                 "  }",
                 "}",
-                // not as variables of the host, since its service would inherit them
+                // The cluster host gets these arguments from a separate command, because its services would inherit
+                // host variables.
                 "object CheckCommand \"" + objects.command() + "-answers\" {",
                 "  import \"" + objects.command() + "\"",
                 "  arguments += {",
@@ -57,7 +61,7 @@ record IcingaObjects(NagiosObjects objects) {
                 "  check_command = \"" + objects.command() + "-answers\"",
                 "  vars.awa_hosts = \"" + objects.hosts() + "\"",
                 HOST_CONTACTS,
-                "  check_interval = 30s", // so that it fails before the hosts that depend on it reach a hard state
+                "  check_interval = 30s", // fails before the hosts that depend on it reach a hard state
                 "  retry_interval = 30s",
                 "}",
                 "object Service \"awa\" {",
@@ -84,7 +88,10 @@ record IcingaObjects(NagiosObjects objects) {
         return lines;
     }
 
-    /** Icinga filters states per notification, not per service. So the checks depend on a silent check of the quorum. */
+    /**
+     * Returns the checks of services, jobs and packages. Icinga filters states per notification, not per service, so it
+     * cannot mute UNKNOWN for these checks alone. Instead, they depend on a quorum check that sends no notifications.
+     */
     private List<String> objectChecks() {
         List<String> lines = new ArrayList<>(service(
                 "quorum",

@@ -37,7 +37,7 @@ public final class JsonText {
         return Json.createObjectBuilder(Documents.of(columns, of)).build();
     }
 
-    /** Returns an object with a single list, which contains such an object for each value. */
+    /** Returns an object with a single list, which contains the result of {@link #object} for each value. */
     public static <T> JsonObject list(String name, Columns<T> columns, Collection<T> all) {
         return Json.createObjectBuilder().add(name, objects(columns, all)).build();
     }
@@ -76,7 +76,10 @@ public final class JsonText {
         return escaped(text.toString());
     }
 
-    /** Escapes the remaining control characters, which could control a terminal; JSON permits this. */
+    /**
+     * Escapes the control characters that the JSON writer leaves unescaped, because they could control a terminal. JSON
+     * allows any character to be escaped.
+     */
     private static String escaped(String json) {
         return CONTROLS.matcher(json)
                 .replaceAll(found -> String.format(

@@ -40,7 +40,7 @@ public final class KvReadings {
         throw new AssertionError("unhandled " + reading);
     }
 
-    /** Returns the note that accompanies a local copy. */
+    /** Returns the note that states the revision and age of a local copy. */
     public static String localCopyNote(Reading.Found<?> found, String viewer) {
         return "local copy of " + viewer + " at revision " + found.revision()
                 + found.age()

@@ -19,7 +19,7 @@ public final class LeadershipText {
     private LeadershipText() {}
 
     /**
-     * Returns lines of text.
+     * Returns the leadership and its elections as lines of text.
      *
      * @param past the events of the last elections, the newest last
      */
@@ -51,7 +51,7 @@ public final class LeadershipText {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** Returns the same as JSON. */
+    /** Returns the leadership and its elections as JSON. */
     public static JsonObject json(LeadershipStatus leadership, List<Event> past) {
         return Json.createObjectBuilder(object(LeadershipStatus.COLUMNS, leadership))
                 .add("events", objects(Event.COLUMNS, past))

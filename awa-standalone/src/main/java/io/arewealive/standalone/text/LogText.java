@@ -41,7 +41,7 @@ public final class LogText {
         return columns;
     }
 
-    /** Returns a note about the accuracy of the table, if it does not come from the leader. */
+    /** Returns a note about the accuracy of the member table; empty if the status comes from the leader. */
     public static Optional<String> note(LogStatus status) {
         if (status.isLeader()) {
             return Optional.empty();

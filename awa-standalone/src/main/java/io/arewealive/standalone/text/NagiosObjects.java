@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Creates objects for Nagios and Icinga 2: a host for each permanent node, which is up while the cluster reports it as online, and a host for the
- * cluster, with a check for each service, job and package, and one check for all other problems.
+ * Creates the configuration objects for Nagios and Icinga 2. Each permanent node gets a host, which is up while the
+ * cluster reports the node as online. The cluster also gets a host, with one check for each service, job and package,
+ * and one check for all other problems.
  *
  * @param cluster the name of the cluster
  * @param nodes the nodes that get a host
@@ -25,10 +26,16 @@ import java.util.stream.Collectors;
  */
 public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectCheck> checks, String hosts) {
 
-    /** The default template {@code generic-host} has no contact. The plus sign keeps any groups that a user has added to the template. */
+    /**
+     * Sets the contacts of a host, because the default template {@code generic-host} has none. The plus sign keeps any
+     * groups that a user has added to the template.
+     */
     private static final String HOST_CONTACTS = "    contact_groups +admins";
 
-    /** Nagios sends no problem notifications for a flapping object, and two job failures are enough to make an object flap. */
+    /**
+     * Disables flap detection. Nagios sends no problem notifications for a flapping object, and two job failures are
+     * enough to make an object flap.
+     */
     private static final String NO_FLAP_DETECTION = "    flap_detection_enabled 0";
 
     private static final int DEFAULT_AGENT_COUNT = 3;
@@ -56,7 +63,10 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
                 String.join(",", asked));
     }
 
-    /** Returns whether no default agent has an address that outlasts a deployment. */
+    /**
+     * Returns true if the user should specify the agents, because the cluster has no permanent node whose address would
+     * outlast a deployment.
+     */
     public static boolean needsHosts(ClusterStatus status) {
         return status.nodes().stream().noneMatch(NagiosObjects::isPermanent);
     }
@@ -65,7 +75,10 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
         return node.lifetime() == Lifetime.PERMANENT;
     }
 
-    /** Sorts permanent nodes first, and then by state: the constants are ordered by the likelihood of a response. */
+    /**
+     * Selects the agents to query by default. Permanent nodes come first, and then the nodes are sorted by state,
+     * because the {@link NodeState} constants are ordered by the likelihood of a response.
+     */
     private static List<String> defaultAgents(List<NodeStatus> nodes) {
         boolean someSeen = nodes.stream().anyMatch(NagiosObjects::wasSeen);
         return nodes.stream()
@@ -83,9 +96,9 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
     }
 
     /**
-     * Returns the address of an agent if its format is valid.
+     * Validates the format of an agent's address, and returns the address.
      *
-     * @throws IllegalArgumentException naming the valid formats, if it is not
+     * @throws IllegalArgumentException if the format is invalid; the message names the valid formats
      */
     public static String requireAgent(String text) {
         Matcher parts = AGENT.matcher(text);
@@ -164,7 +177,10 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
         return options.toString();
     }
 
-    /** The check is UNKNOWN while the cluster has no quorum or is unreachable, so that state does not notify. */
+    /**
+     * Returns the Nagios service for one check. Notifications for UNKNOWN are off, because the check is UNKNOWN
+     * whenever the cluster has no quorum or is unreachable.
+     */
     private List<String> nagiosService(ObjectCheck check) {
         return List.of(
                 "define service {",

@@ -9,14 +9,20 @@ import java.util.regex.Pattern;
 /**
  * A service, job or package that gets its own check in Nagios or Icinga.
  *
- * @param kind the option of {@code check_awa} that selects it, without dashes
+ * @param kind the {@code check_awa} option that selects the object, without dashes
  */
 public record ObjectCheck(String kind, String name) {
 
-    /** Other characters have a meaning in Nagios, in the shell, or in the option {@code --except}. */
+    /**
+     * Matches the names that can get their own check. Other characters have a special meaning in Nagios, in the shell,
+     * or in {@code --except}.
+     */
     private static final Pattern SAFE_NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
-    /** The cluster check names all objects, and Nagios limits a command to 8 KB. */
+    /**
+     * The maximum length of the {@code --except} list. The cluster check lists all objects there, and Nagios limits a
+     * command to 8 KB.
+     */
     private static final int MAX_LIST_LENGTH = 6_000;
 
     /** Returns the objects that can have their own check. The cluster check reports all others. */
@@ -36,12 +42,12 @@ public record ObjectCheck(String kind, String name) {
         return all;
     }
 
-    /** Returns its name in the monitoring system, which {@code trap_awa} also uses. */
+    /** Returns the name of the check in the monitoring system. {@code trap_awa} uses the same name. */
     String description() {
         return kind + " " + name;
     }
 
-    /** Returns its name in the option {@code --except}. */
+    /** Returns the name by which {@code --except} refers to this object. */
     String reference() {
         return kind + ":" + name;
     }

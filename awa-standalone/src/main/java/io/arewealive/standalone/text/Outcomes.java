@@ -9,7 +9,7 @@ import jakarta.json.JsonObjectBuilder;
 /** Formats the outcome of a replicated command as a sentence, as JSON, and as an exit code. */
 public final class Outcomes {
 
-    /** The exit code if the key does not exist, except for the command {@code if}. */
+    /** The exit code if the key does not exist. {@code awa kv if} uses a different code. */
     public static final int KEY_MISSING = 9;
 
     public static final int NO_QUORUM = 106;

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Formats the placement of a package and its reasons. */
+/** Formats the placement of a package, and the reasons for that placement. */
 public final class PackageText {
 
     private PackageText() {}
 
-    /** Returns lines of text. */
+    /** Returns the placement and its reasons as lines of text. */
     public static List<String> lines(PackageStatus found, PackageDefinition definition, DesiredPackageState desired) {
         List<String> lines = new ArrayList<>();
         add(lines, "name", List.of(found.name()));
@@ -88,7 +88,7 @@ public final class PackageText {
         }
     }
 
-    /** Returns the same as JSON. */
+    /** Returns the placement and its reasons as JSON. */
     public static JsonObject json(PackageStatus found, PackageDefinition definition, DesiredPackageState desired) {
         JsonObjectBuilder ban = Json.createObjectBuilder();
         new TreeMap<>(desired.ban()).forEach((node, until) -> ban.add(node, until.toString()));

@@ -10,19 +10,26 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Formats the placement constraints between a package and others, with the state of those. */
+/** Formats the placement constraints between a package and other packages, with the state of each other package. */
 public final class PlacementText {
 
     private final PackageRelations relations;
     private final List<PackageStatus> packages;
 
-    /** @param plans the definitions of all packages, by name */
+    /**
+     * Creates a formatter for the given packages.
+     *
+     * @param plans the definitions of all packages, by name
+     */
     public PlacementText(Map<String, PackageDefinition> plans, List<PackageStatus> packages) {
         this.relations = new PackageRelations(plans);
         this.packages = List.copyOf(packages);
     }
 
-    /** Returns a line for each package that it depends on, or that depends on it. */
+    /**
+     * Returns a line for each package that shares a placement constraint with the named package, and a line if the
+     * constraints contradict each other.
+     */
     public List<String> lines(String name) {
         List<String> lines = new ArrayList<>();
         add(lines, "after", relations.predecessors(name));

@@ -46,7 +46,7 @@ public final class RecordJson {
                 .build();
     }
 
-    /** Returns the changes, or the whole table if they are no longer available. */
+    /** Returns the changes, or the whole node table if the changes are no longer available. */
     public static JsonObject changes(ChangesSince since) {
         JsonObjectBuilder json = Json.createObjectBuilder().add("version", since.version());
         if (since instanceof ChangesSince.Changes changes) {

@@ -15,7 +15,10 @@ public final class StatusJson {
         return Json.createObjectBuilder(StatusDocument.of(status)).build();
     }
 
-    /** Returns the last known status from a file, if no node responds. Values that would describe the present are {@code null}. */
+    /**
+     * Returns the last known status, which is read from a file when no node responds. Values that would describe the
+     * present are {@code null}.
+     */
     public static JsonObject lastKnown(ClusterStatus status) {
         return Json.createObjectBuilder(of(status))
                 .addNull("quorum")

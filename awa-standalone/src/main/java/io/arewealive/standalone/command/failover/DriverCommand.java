@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs a driver for a server in a separate process. */
+/** Runs a hook (driver) for the local server, in a process separate from the server. */
 @Command(
         name = "driver",
         description = {
@@ -102,7 +102,7 @@ public final class DriverCommand extends AskingCommand implements Callable<Integ
         RemoteDriver remoteDriver = RemoteDriver.open(server, driverName, leadership, driver);
         Runtime.getRuntime()
                 .addShutdownHook(threads.single(
-                        "awa-stop", remoteDriver::close)); // what the driver has started must not outlive it
+                        "awa-stop", remoteDriver::close)); // the started program must not outlive the driver
         shell().say("driver " + driverName + " follows leadership " + leadership + "; Ctrl-C stops it");
         new CountDownLatch(1).await();
         return Exit.DONE;

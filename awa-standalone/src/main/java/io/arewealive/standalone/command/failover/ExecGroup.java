@@ -15,7 +15,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Shows and tests the commands that a node can run for others. */
+/** Shows and tests the commands that a node can run on behalf of other nodes. */
 @Command(
         name = "exec",
         description = "List and test the programs that this node can run, and show which user runs them.",

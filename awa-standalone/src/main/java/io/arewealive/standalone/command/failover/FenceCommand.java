@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Tries the fence agents of this host. It writes nothing to the cluster, which handles the loss of the node as it would any other. */
+/**
+ * Tests the fence agents of this host by fencing a node. The command writes nothing to the cluster, which handles the
+ * loss of that node like any other node failure.
+ */
 @Command(
         name = "fence",
         description = "Test fencing: really power off a node's host, using the fence agents configured on this host.",

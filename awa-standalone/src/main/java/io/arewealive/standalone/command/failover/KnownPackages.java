@@ -58,7 +58,10 @@ public final class KnownPackages {
         return find(server, PackageRecords.DEFINITIONS, name).orElse(PackageDefinition.DEFAULT);
     }
 
-    /** Creates or updates a package. Warns if its addresses change, because the status shows the new ones at once. */
+    /**
+     * Creates or updates a package. Warns if the package's addresses change, because the status shows the new addresses
+     * at once, although they take effect only when the package restarts.
+     */
     static Outcome define(
             Shell shell, Server server, CommandId id, String name, Map<String, String> values, Duration timeout) {
         var previous = find(server, PackageRecords.DEFINITIONS, name).map(PackageDefinition::addresses);
@@ -72,7 +75,10 @@ public final class KnownPackages {
         return outcome;
     }
 
-    /** Warns of the packages that are restricted to some nodes, and do not allow this one under its new name. Only earlier versions do that. */
+    /**
+     * Warns about packages whose node list contains the previous name of a renamed node, but not its new name. This
+     * matters only while some node runs an older version; in later versions, the list follows the new name.
+     */
     public static void warnOfRename(Shell shell, Server server, String previous, String name) {
         if (server.status().nodes().stream()
                 .allMatch(row -> row.protocol().orElse(Protocol.VERSION) >= Protocol.PLANNED_OPERATIONS)) {
@@ -106,10 +112,10 @@ public final class KnownPackages {
     }
 
     /**
-     * Stops a package, and deletes it when it is stopped.
+     * Stops a package, waits until it has stopped, and deletes it.
      *
-     * @param timeout the limit of each request, and of the repetitions of a refused deletion
-     * @throws CommandFailed if it is not stopped in time; it is not deleted in that case
+     * @param timeout the timeout of each request, and also how long a refused deletion is retried
+     * @throws CommandFailed if the package does not stop in time; it is not deleted in that case
      */
     static Outcome stopAndDelete(Server server, CommandId id, String name, Duration timeout, PackageWait wait) {
         Outcome outcome =
@@ -122,7 +128,8 @@ public final class KnownPackages {
         long halted = System.nanoTime();
         while (true) {
             Outcome deleted = new ServerPackages(server).change(id, PackageChange.delete(name), timeout);
-            // A node that has not learned of the stop yet may claim the halted package, and releases it soon.
+            // Retry a refused deletion. A node that has not learned of the stop yet may claim the halted package, but
+            // releases it again soon.
             if (!deleted.isRefused(Refusal.INVALID)
                     || since(halted).compareTo(timeout) > 0
                     || wait.isOver(PackageState.HALTED, since(begin))) {
@@ -155,9 +162,10 @@ public final class KnownPackages {
     }
 
     /**
-     * Waits until a package runs on a node, for as long as its stop and its start may take.
+     * Waits until a package runs on the given node. Without a {@code limit}, waits as long as stopping and starting the
+     * package may take.
      *
-     * @throws CommandFailed if it does not run there within that time
+     * @throws CommandFailed if the package does not run on that node in time
      */
     static void awaitArrival(
             Shell shell, Server server, String name, String node, boolean staysBound, Optional<Duration> limit) {
@@ -206,7 +214,7 @@ public final class KnownPackages {
         return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
-    /** Returns the node to which a package is bound, unless it is this one. */
+    /** Returns the node to which the package is bound; empty if the package is unbound or is bound to {@code node}. */
     static Optional<String> boundElsewhere(Server server, String name, String node) {
         return desiredState(server, name).move().filter(bound -> !bound.equals(node));
     }

@@ -30,7 +30,6 @@ abstract class LeadershipCommand extends StatusQueryCommand {
         super(shell);
     }
 
-    /** Returns the name of the leadership. */
     abstract String leadership();
 
     @Override
@@ -51,7 +50,7 @@ abstract class LeadershipCommand extends StatusQueryCommand {
         return found.leader().isPresent() ? Exit.DONE : Exit.FAILED;
     }
 
-    /** Returns the latest elections, the newest last. */
+    /** Returns the events of the latest elections, the newest last. */
     private List<Event> recentElections(Events events) {
         Deque<Event> found = new ArrayDeque<>();
         long last = events.last(EventStream.CLUSTER);

@@ -93,7 +93,10 @@ final class PackageMoveCommand extends PackageChangeCommand {
         return unbind(server, timeout);
     }
 
-    /** Restores the binding and ban from before the move. It unbinds first, because a move may be refused now. */
+    /**
+     * Restores the binding and the ban that existed before the move. Unbinds the package first, because the move that
+     * restores the previous binding may be refused now.
+     */
     private void cancel(Server server, DesiredPackageState previous, String target, Duration timeout) {
         if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {
             return; // keep the binding of a later move

@@ -12,7 +12,10 @@ final class PackageWait {
     /** Additional time for the writes and status checks around a stop. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
 
-    /** How long a stop may seem to need an operator, because the status lags behind the request. */
+    /**
+     * How long a package may appear blocked or restarted before the command gives up. The status lags behind the stop
+     * request.
+     */
     private static final Duration STATUS_LAG = Duration.ofSeconds(5);
 
     private final Duration limit;
@@ -30,7 +33,10 @@ final class PackageWait {
         return new PackageWait(limit, limit, false);
     }
 
-    /** Waits for as long as the stop of a package and those of the packages after it may take. A {@link SlowStop} adds to that. */
+    /**
+     * Returns a wait that covers the stop of the package, and the stops of the packages that must stop before it. A
+     * {@link SlowStop} extends the wait.
+     */
     static PackageWait forStop(String name, Map<String, PackageDefinition> all) {
         return new PackageWait(
                 all.getOrDefault(name, PackageDefinition.DEFAULT)
@@ -45,7 +51,10 @@ final class PackageWait {
         return new PackageWait(limit.plus(more), operatorLimit, mayStopSlowly);
     }
 
-    /** Notes the state of the package, and returns whether the command should give up. */
+    /**
+     * Returns true if the wait has timed out. If a slow stop is possible, the time until the package was last seen
+     * halting extends the wait, up to {@link SlowStop#LIMIT}.
+     */
     boolean isOver(PackageState state, Duration elapsed) {
         if (mayStopSlowly && state == PackageState.HALTING && elapsed.compareTo(SlowStop.LIMIT) < 0) {
             slowStop = elapsed;
@@ -53,7 +62,10 @@ final class PackageWait {
         return elapsed.compareTo(total()) > 0;
     }
 
-    /** Like {@link #isOver}, but gives up early on a package that will not stop by itself: it is blocked, or was started again. */
+    /**
+     * Like {@link #isOver}, but gives up early if the package will not stop without an operator, because it is blocked
+     * or was started again.
+     */
     boolean givesUpStop(PackageState state, boolean shouldRun, Duration elapsed) {
         boolean needsOperator = shouldRun || state == PackageState.BLOCKED;
         return isOver(state, elapsed) || (needsOperator && elapsed.compareTo(operatorLimit) > 0);

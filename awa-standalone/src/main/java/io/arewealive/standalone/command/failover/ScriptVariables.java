@@ -32,8 +32,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the definition of a package from its control script, which is called with {@code echo VARIABLE}, or from lines {@code VARIABLE=} of
- * a control file. A script that does not support {@code echo} defines nothing.
+ * Reads the definition of a package. A control script is called with {@code echo VARIABLE} for each variable, and a
+ * control file has {@code VARIABLE=} lines. A script that does not support {@code echo} defines no variables.
  */
 public final class ScriptVariables {
 
@@ -74,7 +74,10 @@ public final class ScriptVariables {
         }
     }
 
-    /** Returns why {@code awa package init} would refuse the control files of a server. None of their commands is run. */
+    /**
+     * Returns the reasons why {@code awa package init} would refuse the control files of a server. The commands in
+     * those files are not run.
+     */
     public static List<String> refusals(AwaConfig config) {
         return ControlDirectory.check(config).files().keySet().stream()
                 .flatMap(name -> refusal(config, name).stream())
@@ -92,7 +95,10 @@ public final class ScriptVariables {
         }
     }
 
-    /** Validates the resources, and replaces them with the time limits that their agents advise. */
+    /**
+     * Validates the resources, and removes their entries from the settings. Time limits that the file does not set are
+     * filled in with the limits that the resource agents recommend.
+     */
     private void inspect(List<Resource> resources) {
         try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {
             Resource.Inspection found = Resources.inspect(resources, settings, programs.exec());
@@ -129,12 +135,15 @@ public final class ScriptVariables {
         return ControlFile.packageName(script);
     }
 
-    /** Returns what is doubtful in the file, and in the {@link #values} if they have been read. */
+    /**
+     * Returns the warnings about the file. After {@link #values} has been called, they include the warnings about the
+     * values.
+     */
     List<String> warnings() {
         return warnings;
     }
 
-    /** Returns the variables that are defined, by name. Their values are valid. */
+    /** Validates the variables that are defined, and returns their values by name. */
     Map<String, String> values() {
         try {
             var variables = new PackageVariables(this::findWithFlags);
@@ -160,7 +169,10 @@ public final class ScriptVariables {
                 });
     }
 
-    /** Scripts answer these variables with words of their own, such as {@code manual}. Only a clear yes turns them on. */
+    /**
+     * Returns the value of a variable, and replaces an unrecognized value of a yes/no variable with {@code no} and a
+     * warning. Scripts may answer with their own words, such as {@code manual}, and only a clear yes turns a flag on.
+     */
     private Optional<String> findWithFlags(String variable) {
         return find(variable).map(value -> {
             if (!FLAGS.contains(variable)
@@ -174,10 +186,10 @@ public final class ScriptVariables {
         });
     }
 
-    /** Returns the value of a variable; of a script, this is the first line of its output. */
+    /** Returns the value of a variable. For a script, the value is the first line that {@code echo VARIABLE} prints. */
     private Optional<String> find(String variable) {
         if (!settings.isEmpty() && variable.equals(ControlFile.FENCE)) {
-            return settings.containsKey(variable) ? Optional.of("yes") : Optional.empty(); // its value is a command
+            return settings.containsKey(variable) ? Optional.of("yes") : Optional.empty(); // fence= holds a command
         }
         if (!settings.isEmpty()) {
             return Optional.ofNullable(settings.get(variable))

@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Changes packages through a server. Early versions have no MBean for that; their records are computed here, and written as keys. */
+/**
+ * Changes packages through a server. Older servers have no MBean for package changes. For those servers, this class
+ * computes the records itself, and writes them to the key-value store.
+ */
 record ServerPackages(Server server) {
 
     Outcome define(CommandId id, String name, Map<String, String> variables, Duration timeout) {
@@ -40,7 +43,10 @@ record ServerPackages(Server server) {
         }
     }
 
-    /** A forced change is left to the commands of the server's own version, which know what its records mean. */
+    /**
+     * Applies a change. A forced change is never written directly to an older server: it is left to the {@code awa}
+     * command of the server's own version, which knows what that version's records mean.
+     */
     Outcome change(CommandId id, PackageChange change, Duration timeout) {
         try {
             return server.packages().change(id, change, timeout);
@@ -77,7 +83,10 @@ record ServerPackages(Server server) {
                 LeadershipController.holderKey(PackageStatus.LEADERSHIP_PREFIX + name));
     }
 
-    /** A local copy is sufficient, because the write requires the revision that was read. */
+    /**
+     * Reads a key from the server's local copy. A stale read is harmless, because the write is conditional on the
+     * revision that was read.
+     */
     private Optional<KvEntry> read(String key, Duration timeout) {
         Reading<Optional<KvEntry>> reading = server.keyValue().get(key, Consistency.LOCAL, timeout);
         if (reading instanceof Reading.Found<Optional<KvEntry>> found) {

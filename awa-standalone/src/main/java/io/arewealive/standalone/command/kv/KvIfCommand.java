@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes a value if a comparison with the current one is true. */
+/** Writes a value if a comparison with the current value is true. */
 @Command(
         name = "if",
         description = {

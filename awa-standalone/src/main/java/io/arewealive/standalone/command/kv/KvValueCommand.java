@@ -18,8 +18,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Base of the commands that write a value. An argument that begins with one dash is a value; one that begins with two dashes is an option
- * or an error. A value is never silently taken for an option, nor an option for a value.
+ * Base of the commands that write a value. An argument that begins with one dash is a value. An argument that begins
+ * with two dashes is an option or an error. A value is therefore never silently mistaken for an option, nor an option
+ * for a value.
  */
 @Command(footer = {"", "Put -- before a value that starts with two dashes, or whose content you do not know."})
 public abstract class KvValueCommand extends KvWriteCommand {
@@ -100,7 +101,7 @@ public abstract class KvValueCommand extends KvWriteCommand {
         return file == null ? text(words.get(before)) : fromFile(file);
     }
 
-    /** Returns an argument as a value. */
+    /** Converts an argument to a value, and rejects an argument that was not valid UTF-8. */
     static KvValue text(String word) {
         if (word.contains(UNREADABLE)) {
             throw new IllegalArgumentException("the value is not valid UTF-8 text; read it from a file with --file");

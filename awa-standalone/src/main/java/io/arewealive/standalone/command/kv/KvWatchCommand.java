@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints changes as they occur, and resumes at the last revision when the server returns. */
+/** Prints changes as they occur. After the server was unavailable, resumes at the last revision. */
 @Command(
         name = "watch",
         description = "Print changes to keys that start with PREFIX, until interrupted. If the server becomes"
@@ -69,7 +69,7 @@ final class KvWatchCommand extends ServerCommand {
         }
     }
 
-    /** Returns the revision after which to continue. */
+    /** Prints the changes, and returns the revision after which to continue. */
     private long print(KvChanges answer, long after) {
         if (answer instanceof KvChanges.Compacted compacted) {
             shell().say("awa: the changes between revision " + after + " and " + compacted.revision()

@@ -5,7 +5,7 @@ import io.arewealive.standalone.cli.Times;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 
-/** Converts the time to live of a lease: a number of seconds, or a time with a unit up to hours. */
+/** Parses the time to live of a lease: a number of seconds, or a number with a unit up to hours. */
 final class LeaseTime implements ITypeConverter<Duration> {
 
     private static final ITypeConverter<Duration> LONG = new Times();

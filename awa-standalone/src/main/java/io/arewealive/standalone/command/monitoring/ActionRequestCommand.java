@@ -158,7 +158,10 @@ final class ActionRequestCommand extends ServerCommand {
         }
     }
 
-    /** Waits until the actions are finished, and returns the exit code. Finished actions are no longer in the status. */
+    /**
+     * Waits until the actions have finished, and returns the exit code. An action counts as finished when it disappears
+     * from the status.
+     */
     private int follow(Server server, Set<Long> ids, Duration timeout) throws InterruptedException {
         Set<Long> open = new TreeSet<>(ids);
         long end = System.nanoTime() + timeout.toNanos();

@@ -23,7 +23,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs checks on all nodes, and their repair actions. */
+/** Runs checks and their repair actions on all nodes. */
 @Command(
         name = "check",
         description = "Run the checks in a file on all nodes, run their repair actions, and show the results.",
@@ -108,7 +108,10 @@ public final class CheckCommand extends ServerCommand {
         return new CheckTerms(nodes, !noActions, wait.orElse(waitTime(this)), lifetime, seal);
     }
 
-    /** Returns the time to wait for results if {@code --wait} is not given: that of {@code --timeout}, or the default. */
+    /**
+     * Returns how long to wait for results if {@code --wait} is not given: the value of an explicit {@code --timeout},
+     * or else the default.
+     */
     static Duration waitTime(ServerCommand command) {
         return command.explicitTimeout().orElse(CheckTerms.ALL.timeout());
     }

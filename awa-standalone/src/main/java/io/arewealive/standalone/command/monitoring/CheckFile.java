@@ -36,7 +36,7 @@ public final class CheckFile {
 
     /** Returns the contents of a file with checks, or of the standard input for {@code -}. */
     public static String read(Shell shell, String name) {
-        // The parser takes gossipcheck's "-file=NAME" for "-f" with the value "ile=NAME".
+        // Accept gossipcheck's "-file=NAME", which picocli parses as the option "-f" with the value "ile=NAME".
         boolean isOfGossipcheck = name.startsWith(REST_OF_OPTION) && !Files.exists(path(shell, name));
         String checks = TextFile.read(
                 shell,
@@ -52,7 +52,7 @@ public final class CheckFile {
             return CheckDefinition.read(checks).stream()
                     .flatMap(check -> check.warnings().stream())
                     .toList();
-        } catch (IllegalArgumentException e) { // the server reports that
+        } catch (IllegalArgumentException e) { // the server reports invalid checks
             return List.of();
         }
     }

@@ -161,7 +161,10 @@ final class CheckSchedules {
     @Command(name = "unschedule", description = "Stop running a check, on all nodes.")
     private static final class UnscheduleCommand extends NamedCommand {
 
-        /** Accepted so that the server can reject it with advice. */
+        /**
+         * A check cannot be unscheduled on a single node. The argument is accepted only so that the server can reject
+         * it with advice.
+         */
         @Parameters(index = "1", arity = "0..1", hidden = true)
         private String node = ALL;
 
@@ -175,7 +178,7 @@ final class CheckSchedules {
         }
     }
 
-    /** A command for a single check, on one node or on all. */
+    /** A command for a single check, on one node or on all nodes. */
     private abstract static class PlacedCommand extends NamedCommand {
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Apply only to this node.")

@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Parameters;
 
-/** Shows selected services or instances; the exit code is 0 if all of them run. */
+/** Shows selected services or instances. The exit code is 0 if all of them are running. */
 abstract class ChoiceCommand<T> extends StatusQueryCommand {
 
     @Parameters(

@@ -29,7 +29,10 @@ public final class ReceiversGroup extends Group {
 
     @Command(name = "test", description = "Send a test message from this node to a receiver, and show the result.")
     private static final class TestCommand extends ServerCommand {
-        /** A mail server may use its time limit for several responses. */
+        /**
+         * The minimum timeout of the test. Sending an email involves several responses, and the mail server may use up
+         * the time limit for each of them.
+         */
         private static final Duration MAX_DURATION = Duration.ofMinutes(2);
 
         @Parameters(paramLabel = "RECEIVER", description = "Name of the receiver, as in awa.receivers.NAME.")

@@ -63,7 +63,7 @@ public final class MaintenanceGroup extends Group {
                 description = "For a package: keep the package and its addresses up while its server restarts.")
         private boolean keepsRunning;
 
-        /** When the window expires, by the clock of this machine. */
+        /** When the maintenance window expires, by this machine's clock. */
         private Instant expiry = Instant.EPOCH;
 
         OnCommand(Shell shell) {
@@ -121,14 +121,19 @@ public final class MaintenanceGroup extends Group {
                     .orElseGet(() -> server.maintenance().end(id, target(server), timeout));
         }
 
-        /** Does not claim that the subject has left maintenance: a node and the cluster have independent windows. */
+        /**
+         * Reports that the window is turned off. The message does not claim that the subject has left maintenance,
+         * because a node and the cluster have independent windows.
+         */
         @Override
         String result(String subject) {
             return "maintenance is turned off for " + subject;
         }
     }
 
-    /** A command for the target of a maintenance. */
+    /**
+     * Base of the commands that act on a maintenance target: the cluster, a node, a package, a service or an instance.
+     */
     private abstract static class TargetCommand extends WriteCommand {
 
         @Parameters(
@@ -144,7 +149,7 @@ public final class MaintenanceGroup extends Group {
                         + " turn maintenance off for each individual node.")
         private boolean all;
 
-        /** The target as the output names it; set when the target is looked up. */
+        /** The name of the target in the output. It is set when the target is looked up. */
         private String subject = "the cluster";
 
         private boolean isEphemeral;
@@ -160,7 +165,10 @@ public final class MaintenanceGroup extends Group {
             }
         }
 
-        /** Returns whether the target is a node whose row, and with it its window, is deleted when it stops. */
+        /**
+         * Returns true if the target is an ephemeral node. When such a node stops, its row in the node table is deleted
+         * together with its maintenance window.
+         */
         boolean isEphemeral() {
             return isEphemeral;
         }
@@ -178,8 +186,8 @@ public final class MaintenanceGroup extends Group {
         }
 
         /**
-         * Returns the package, service or instance of the given name, if any. {@code package.db} or {@code service.db} select one even if
-         * there is a node named db.
+         * Returns the package, service or instance with the given name, if any. A qualified name such as
+         * {@code package.db} or {@code service.db} selects the resource even if a node is named db.
          */
         Optional<MaintenanceTarget> findResource(Server server) {
             if (node == null) {

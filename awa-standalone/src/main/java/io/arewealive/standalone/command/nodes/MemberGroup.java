@@ -144,7 +144,7 @@ public final class MemberGroup extends Group {
             explain(node, status);
         }
 
-        /** Says what the operator may not have intended. */
+        /** Prints notes about consequences that the operator may not have intended. Does nothing by default. */
         void explain(String changed, LogStatus status) {}
 
         @Override

@@ -68,12 +68,12 @@ public final class BackupCommand extends ServerCommand {
         return Exit.DONE;
     }
 
-    /** The fetched backup, and its description by the server. */
+    /** A fetched backup, with the server's description of it. */
     private record FetchedBackup(BackupOutcome.Ready ready, Bytes file) {}
 
     /**
-     * Fetches a backup. A server keeps only the copy that it prepared itself, so if the connection moves to another server, or the server
-     * restarts, a new copy is prepared, once.
+     * Prepares and fetches a backup, with one retry. A server has only the backup that it prepared itself, so the
+     * backup must be prepared again if the connection moves to another server or the server restarts.
      */
     private FetchedBackup fetchBackup(Log log) {
         BackupOutcome.Ready first = prepare(log);

@@ -42,14 +42,17 @@ record BackupInput(Path file, Restoration restoration) {
         }
     }
 
-    /** A pipe or a device has no size, and can be read only once. */
+    /**
+     * Reads the file, after checking that it begins like a backup. The file may be a pipe or a device, which has no
+     * size and can be read only once.
+     */
     private static byte[] content(Path source) throws IOException {
         try (var in = new PushbackInputStream(Files.newInputStream(source), BackupFile.MIN_BYTES)) {
             byte[] beginning = in.readNBytes(BackupFile.MIN_BYTES);
             BackupFile.checkBeginning(beginning);
             in.unread(beginning);
             return Files.isRegularFile(source)
-                    ? Files.readAllBytes(source) // needs half the memory
+                    ? Files.readAllBytes(source) // needs half as much memory as readNBytes
                     : in.readNBytes(Math.toIntExact(BackupFile.MAX_BYTES));
         }
     }
@@ -58,7 +61,7 @@ record BackupInput(Path file, Restoration restoration) {
         return new CommandFailed(Exit.BAD_INPUT, file + " cannot be restored: " + cause.getMessage());
     }
 
-    /** Returns the origin and the size of the content, for people. */
+    /** Returns a human-readable summary of the backup's origin and size. */
     String describe() {
         BackupFile backup = restoration.backup();
         return "created " + backup.time() + " by cluster " + backup.cluster() + " at index " + backup.index() + ": "

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Proves that a backup can be restored, in a temporary directory. */
+/** Verifies a backup by restoring it in a temporary directory. */
 final class BackupVerification {
 
     private final Shell shell;

@@ -88,7 +88,10 @@ public final class BundleCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    /** Deletes an incomplete file, which would be useless and prevent the next attempt. */
+    /**
+     * Writes the bundle. If writing fails, deletes the incomplete file, which would be useless and would block the next
+     * attempt.
+     */
     private void write(Path target) throws IOException {
         Bundle bundle = Bundle.create(target, masking());
         try (bundle) {
@@ -100,8 +103,8 @@ public final class BundleCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the masking of the secrets in the local settings. If these are invalid, nothing is masked here; the output of a server is
-     * already masked.
+     * Returns a function that masks the secrets found in the local settings. If the settings are invalid, the function
+     * masks nothing; a server has already masked its own output.
      */
     private UnaryOperator<String> masking() {
         try {

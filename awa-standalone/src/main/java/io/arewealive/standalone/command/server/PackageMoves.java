@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * The packages that move to other nodes when this server stops.
  *
  * @param packages the names of the packages
- * @param maxDuration the maximum time that the moves should take
+ * @param maxDuration the longest time that the moves are expected to take
  */
 record PackageMoves(List<String> packages, Duration maxDuration) {
 
@@ -54,7 +54,7 @@ record PackageMoves(List<String> packages, Duration maxDuration) {
                 : PackageDefinition.DEFAULT;
     }
 
-    /** Returns the text for the log line that reports the stop of the server. */
+    /** Returns the suffix for the log line that reports the server's shutdown; empty if no package moves. */
     @Override
     public String toString() {
         return packages.isEmpty() ? "" : ", and hands over " + String.join(", ", packages) + " first";

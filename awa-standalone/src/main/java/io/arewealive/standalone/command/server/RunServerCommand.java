@@ -133,7 +133,7 @@ public final class RunServerCommand implements Callable<Integer> {
         }
     }
 
-    /** Validates the options on their own; combinations with other settings are checked with those. */
+    /** Validates the options alone. Conflicts with other settings are detected later, when the settings are loaded. */
     private void check() {
         if (first && !join.isEmpty()) {
             throw usageError("--first bootstraps a new cluster and --join joins an existing one; use only one of them");
@@ -145,7 +145,10 @@ public final class RunServerCommand implements Callable<Integer> {
         }
     }
 
-    /** Initializes the platform's MBeans in the background, since this is slow and the node needs them last. */
+    /**
+     * Initializes the platform MBean server in the background. The initialization is slow, and the node needs the
+     * MBeans only at the end of its startup.
+     */
     private static void preloadMBeans() {
         Threads.helper("awa-beans", ManagementFactory::getPlatformMBeanServer).start();
     }
@@ -202,7 +205,10 @@ public final class RunServerCommand implements Callable<Integer> {
                 none.reason().exitCode(), "no valid input; start with --first, or with --join HOST:PORT"));
     }
 
-    /** Asks the operator how to start. If the question is interrupted, the next shell prompt begins on a new line. */
+    /**
+     * Asks the operator whether to bootstrap or join a cluster. If a signal interrupts the question, prints a newline,
+     * so that the next shell prompt begins on a new line.
+     */
     private Optional<StartDecision> prompt() {
         Thread interrupted = Threads.helper("awa-interrupted", () -> shell.err().println());
         Runtime.getRuntime().addShutdownHook(interrupted);
@@ -212,14 +218,14 @@ public final class RunServerCommand implements Callable<Integer> {
         try {
             Runtime.getRuntime().removeShutdownHook(interrupted);
         } catch (IllegalStateException e) {
-            // The process is already ending.
+            // The JVM is already shutting down.
         }
         return answer;
     }
 
     private boolean isPackagedServer() {
         Installation installation = Installation.of(shell.sources().get());
-        // The first condition spares other installations a second reading of the settings.
+        // Test isPackage() first, because dataDirectory() reads the settings a second time.
         return installation.isPackage() && installation.isPackagedServer(Path.of(dataDirectory()));
     }
 
@@ -245,7 +251,7 @@ public final class RunServerCommand implements Callable<Integer> {
         if (join.isEmpty()) {
             option(builder, "awa.first", first ? "true" : null, "--first");
         } else {
-            option(builder, "awa.first", "false", "--join"); // for this start only, overriding permanent settings
+            option(builder, "awa.first", "false", "--join"); // overrides the permanent settings, for this start only
         }
         option(builder, "awa.join", join.isEmpty() ? null : String.join(",", join), "--join");
         option(builder, "awa.node.witness", witness == null ? null : witness.toString(), "--witness");

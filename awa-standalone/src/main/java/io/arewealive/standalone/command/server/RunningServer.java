@@ -29,7 +29,10 @@ import java.util.stream.Collectors;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 
-/** Runs a started server: opens it for commands, writes its messages, and stops it. */
+/**
+ * Runs a server whose node has started: opens the control port for commands, prints messages for the operator, and
+ * stops the node.
+ */
 final class RunningServer {
 
     private static final String MEMORY = "memory";
@@ -40,10 +43,13 @@ final class RunningServer {
     /** How long to wait for a first node, which checks for an existing cluster before it bootstraps a new one. */
     private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(3);
 
-    /** How long systemd waits for the server to catch up. It is then ready without a quorum, too, so that the boot continues. */
+    /**
+     * Under systemd, how long to wait for the server to join and catch up. After this time, the server reports that it
+     * is ready even without a quorum, so that the boot continues.
+     */
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How often {@link #maintain} runs; well below {@code WatchdogSec} of the unit. */
+    /** How often {@link #maintain} runs; well below the {@code WatchdogSec} of the systemd unit. */
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration NODES_TIMEOUT = Duration.ofHours(1);
@@ -100,7 +106,7 @@ final class RunningServer {
             trimmer.close();
             threads.close();
             stderr.close();
-            stop.done(); // immediately: a thread that still writes to stderr may block forever
+            stop.done(); // do not wait: a thread that still writes to stderr may block forever
         }
     }
 
@@ -120,13 +126,13 @@ final class RunningServer {
         try {
             StartMarker.deleteAll(data);
         } catch (IOException e) {
-            // They have no effect in a directory that belongs to a cluster.
+            // Leftover markers are harmless: they have no effect in a directory that belongs to a cluster.
         }
     }
 
     /**
-     * Transfers files of root to the owner of the data directory, so that a server started as root by mistake does not lock out the right
-     * user, however it ends.
+     * Transfers root's files in the data directory to the directory's owner. This runs periodically and at shutdown, so
+     * that a server started as root by mistake does not lock out the server's user, no matter how the process exits.
      */
     private void transferToOwner() {
         if (!setting("awa.data").equals(MEMORY)) {
@@ -168,7 +174,10 @@ final class RunningServer {
         }
     }
 
-    /** Returns the platform MBean server, which has the beans of AWA, or a private one for commands if {@code awa.jmx.enabled} is false. */
+    /**
+     * Returns the MBean server for the control port. This is the platform MBean server, which contains AWA's MBeans, or
+     * a private MBean server if {@code awa.jmx.enabled} is false.
+     */
     private MBeanServer beans() {
         if (!setting("awa.jmx.enabled").equals("false")) {
             return ManagementFactory.getPlatformMBeanServer();
@@ -183,7 +192,7 @@ final class RunningServer {
         Duration longest = systemd.isEnabled() ? READY_TIMEOUT : usual;
         long end = System.nanoTime() + longest.toNanos();
         while (!awa.awaitJoined(JOIN_TIMEOUT.dividedBy(10)) && !stop.isRequested() && System.nanoTime() - end < 0) {
-            // also ends if the node is rejected or stopped
+            // Keep waiting. If the cluster rejects the node, a stop is requested, which also ends the loop.
         }
     }
 
@@ -204,7 +213,10 @@ final class RunningServer {
         }
     }
 
-    /** {@code awa init} on a joining server would create the keys of another cluster. */
+    /**
+     * Returns the steps that make this server reachable from other hosts. A joining server is not told to run
+     * {@code awa init} itself, because that would create the keys of another cluster.
+     */
     private String stepsToOtherHosts() {
         if (!setting("awa.security.keystore").isEmpty()) {
             return "set awa.bind to an address of this machine";
@@ -216,7 +228,7 @@ final class RunningServer {
                         + " there, and run the printed \"awa join\" command here";
     }
 
-    /** Shows the operator at the terminal which cluster this server has joined. */
+    /** Waits until this server has joined, and then shows the cluster's nodes to the operator at the terminal. */
     private void showNodesWhenJoined() {
         try {
             if (awa.awaitJoined(NODES_TIMEOUT)) {

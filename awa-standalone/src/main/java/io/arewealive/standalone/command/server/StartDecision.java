@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * How a server without a known cluster starts: as the first node of a new cluster, or through a node of an existing one. On a terminal, the
- * operator is asked.
+ * How a server without cluster data starts: as the first node of a new cluster, or by joining through a node of an
+ * existing cluster. On a terminal, the operator is asked.
  *
  * @param join {@code host:port} of a node of the cluster; empty if this is the first node
  */
@@ -67,7 +67,7 @@ record StartDecision(Optional<String> join) {
         };
     }
 
-    /** Accepts a host or {@code HOST:PORT}, and adds the brackets to an IPv6 address. */
+    /** Validates a host or {@code HOST:PORT}, and adds brackets to an IPv6 address. */
     private static String host(String answer) {
         if (answer.isEmpty()) {
             throw new IllegalArgumentException("Please enter a host, such as 10.0.0.1 or db-1.");

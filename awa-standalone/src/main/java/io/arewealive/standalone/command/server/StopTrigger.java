@@ -9,8 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Requests the stop of a server: on SIGTERM or SIGINT, at any time during its start, or when its parent process has ended. The process
- * exits when the server has stopped. Thread-safe.
+ * Triggers the shutdown of a server on SIGTERM or SIGINT, which may arrive at any time during startup too, or when the
+ * parent process has exited. The process exits when the server has stopped. Thread-safe.
  */
 public final class StopTrigger {
 
@@ -22,7 +22,9 @@ public final class StopTrigger {
     private volatile boolean prompting;
     private volatile boolean isServing;
 
-    /** Makes a signal stop the server cleanly, with exit code 0 like any other clean stop. */
+    /**
+     * Installs a shutdown hook, so that a signal stops the server cleanly, with exit code 0 like any other clean stop.
+     */
     public void onSignal() {
         Runtime.getRuntime().addShutdownHook(Threads.helper("awa-stop", this::stopAndEnd));
     }
@@ -38,12 +40,14 @@ public final class StopTrigger {
                 .start();
     }
 
-    /** Returns whether a stop was requested. */
     boolean isRequested() {
         return requested.getCount() == 0;
     }
 
-    /** Waits for a stop request, and runs a task immediately and then periodically. Called when the server is running. */
+    /**
+     * Waits for a stop request. Meanwhile, runs a task immediately and then periodically. Called when startup is
+     * complete.
+     */
     void await(Duration each, Runnable work) throws InterruptedException {
         isServing = true;
         do {
@@ -51,7 +55,7 @@ public final class StopTrigger {
         } while (!await(each));
     }
 
-    /** Waits for a stop request up to the given time, and returns whether there is one. */
+    /** Waits up to the given time for a stop request, and returns true if a stop was requested. */
     boolean await(Duration longest) throws InterruptedException {
         return requested.await(longest.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -61,19 +65,20 @@ public final class StopTrigger {
         requested.countDown();
     }
 
-    /** Extends the time for the stop. Must be called immediately after the stop request. */
+    /** Extends the shutdown timeout by the given time. Must be called immediately after the stop request. */
     void extendTimeout(Duration time) {
         extraTime = time;
     }
 
     /**
-     * Sets whether the operator is being asked a question. There is nothing to stop in that case, so a signal ends the process as usual.
+     * Sets whether a prompt is waiting for the operator. During a prompt there is nothing to stop, so a signal
+     * terminates the process as usual.
      */
     void prompting(boolean now) {
         prompting = now;
     }
 
-    /** Called when everything is stopped or nothing was started: the process then exits by itself. */
+    /** Signals that the server has stopped or was never started. The process then exits by itself. */
     public void done() {
         done.countDown();
     }
@@ -86,7 +91,7 @@ public final class StopTrigger {
         try {
             boolean inTime = done.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     || done.await(extraTime.toMillis(), TimeUnit.MILLISECONDS);
-            if (inTime || !isServing) { // a start may be aborted anywhere, since no client depends on it yet
+            if (inTime || !isServing) { // startup can be aborted anywhere: no client depends on it yet
                 Runtime.getRuntime().halt(Exit.DONE);
             }
         } catch (InterruptedException e) {
@@ -97,7 +102,7 @@ public final class StopTrigger {
     private static void drain(InputStream input) {
         try {
             while (input.read() >= 0) {
-                // Any input shows that the parent process is still alive.
+                // Discard the input. As long as the stream is open, the parent process is alive.
             }
         } catch (IOException e) {
             // Treated as the end of the input.

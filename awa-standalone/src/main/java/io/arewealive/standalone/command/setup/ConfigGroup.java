@@ -167,7 +167,9 @@ public final class ConfigGroup extends Group {
         }
     }
 
-    /** Opens the keystore, as a server does before it starts. Nothing else that the settings refer to is tried. */
+    /**
+     * Opens the keystore, as a server does before it starts. Other resources that the settings refer to are not tested.
+     */
     private static void openKeys(AwaConfig config) {
         try {
             ServersKeys.of(config.security());

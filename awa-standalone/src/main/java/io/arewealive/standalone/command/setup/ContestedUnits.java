@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the systemd units that both a package and the commands of a service start and stop. */
+/**
+ * Finds systemd units that are started and stopped both by a failover package and by the commands of a monitored
+ * service.
+ */
 final class ContestedUnits {
     private static final String SYSTEMD = "systemd:";
 

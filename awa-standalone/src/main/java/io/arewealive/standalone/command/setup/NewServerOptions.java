@@ -20,7 +20,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that {@code awa init} and {@code awa join} share, and the start of the packaged server. */
+/**
+ * Holds the options that {@code awa init} and {@code awa join} share, and starts the packaged server (the systemd
+ * service of the Debian or RPM package).
+ */
 final class NewServerOptions {
 
     @Option(
@@ -48,7 +51,7 @@ final class NewServerOptions {
     @Option(names = "--no-start", description = "Do not start the systemd service that the system package installs.")
     private boolean noStart;
 
-    /** Returns whether the files are those of the server that the package installs. */
+    /** Returns true if the command sets up the server that the Debian or RPM package installs. */
     boolean isPackagedServer(Shell shell) {
         Sources sources = shell.sources().get();
         return Installation.of(sources).isPackage()
@@ -76,7 +79,8 @@ final class NewServerOptions {
 
     InitRequest request(
             Shell shell, Optional<Path> from, boolean renew, Optional<String> cluster, Optional<String> join) {
-        // The new file overrides cluster_info.json, so it must not rename or move the node.
+        // Take the defaults from cluster_info.json. The new node.properties overrides that file, and must not change
+        // the node's name or address by accident.
         Path files = shell.sources().get().workingDirectory().resolve(directory(shell));
         Map<String, String> known =
                 renew || Files.exists(files.resolve("node.properties")) ? Map.of() : ClusterInfo.settingsIn(files);
@@ -84,7 +88,7 @@ final class NewServerOptions {
             return request(shell, known, from, renew, cluster, join);
         } catch (InitException e) {
             InitRequest unused =
-                    request(shell, Map.of(), from, renew, cluster, join); // throws if an option is the cause
+                    request(shell, Map.of(), from, renew, cluster, join); // throws if an option is invalid
             throw new CommandFailed(
                     e.exitCode(),
                     ClusterInfo.FILE
@@ -113,15 +117,16 @@ final class NewServerOptions {
                 join);
     }
 
-    /** Returns the further lines of the new settings. */
+    /** Returns additional lines for the new settings file; only the packaged server needs any. */
     List<String> settings(Shell shell) {
         return isPackagedServer(shell) ? Installation.serverSettings() : List.of();
     }
 
     /**
-     * Starts the packaged server and returns true, or else prints the command that starts the server.
+     * Starts the packaged server and returns true. If this command cannot or must not start the server, prints the
+     * command that starts it and returns false.
      *
-     * @param marker what applies to the first start only
+     * @param marker the option that applies to the first start only
      */
     boolean start(Shell shell, Optional<StartMarker> marker) throws InterruptedException {
         if (!isPackagedServer(shell)) {
@@ -149,7 +154,10 @@ final class NewServerOptions {
         return true;
     }
 
-    /** Also deletes the markers of an earlier command whose server has never joined. */
+    /**
+     * Creates the given start marker, if any. First deletes the markers left by an earlier command whose server never
+     * joined.
+     */
     private static void mark(Optional<StartMarker> marker) {
         try {
             StartMarker.deleteAll(Installation.DATA);

@@ -98,7 +98,7 @@ public final class ChangesCommand extends ServerCommand {
         return Exit.DONE;
     }
 
-    /** Returns the last version that was printed. */
+    /** Prints the changes, and returns the last version that was printed. */
     private long print(ChangesSince answer, long version) {
         if (answer instanceof ChangesSince.Changes since) {
             List<NodeChange> changes = since.changes();

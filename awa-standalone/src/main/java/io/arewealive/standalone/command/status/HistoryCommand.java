@@ -91,8 +91,8 @@ public final class HistoryCommand extends ServerCommand {
     }
 
     /**
-     * Returns all packages, or the package or leadership of the given name. Other leaderships are left out, since applications may create
-     * many.
+     * Returns the placements of all packages or, if a name is given, of the package or leadership with that name.
+     * Leaderships are shown only by name, because applications may create many.
      */
     private List<CurrentPlacement> placements(ClusterStatus status) {
         List<CurrentPlacement> packages = status.sections().of(Section.PACKAGES).stream()
@@ -107,7 +107,10 @@ public final class HistoryCommand extends ServerCommand {
                 : packages;
     }
 
-    /** Returns all services, or the services and checks of the given name. A check has one entry per node. */
+    /**
+     * Returns all services or, if a name is given, the services and checks with that name. A check has one entry per
+     * node.
+     */
     private List<MonitoredTarget> targets(ClusterStatus status) {
         Stream<MonitoredTarget> services = status.sections().of(Section.SERVICES).stream()
                 .filter(each -> name == null || each.name().equals(name))

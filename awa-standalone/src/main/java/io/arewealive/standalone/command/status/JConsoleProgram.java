@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The JDK's JConsole, and the plugin with the AWA tab.
+ * The locations of the JDK's JConsole and of the plugin with the AWA tab.
  *
  * <p>The plugin is not on the launcher's class path. Use only its constants, which the compiler inlines.
  */
@@ -46,7 +46,10 @@ record JConsoleProgram(Path executable, Path plugin) {
         return new JConsoleProgram(executable, plugin);
     }
 
-    /** Returns the process that opens a node. The login is in the environment, which other users cannot read. */
+    /**
+     * Returns a builder for the JConsole process that connects to a node. The credentials are passed in the
+     * environment, which other users cannot read.
+     */
     ProcessBuilder processFor(RemoteServer node) {
         var builder = new ProcessBuilder(
                 executable.toString(),

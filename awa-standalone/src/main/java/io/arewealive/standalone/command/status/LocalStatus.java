@@ -11,10 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Requests the status from the local server, on a separate thread: a server that hangs accepts the connection but never responds. */
+/**
+ * Requests the status from the local server. The request runs on a separate thread, because a hung server accepts the
+ * connection but never responds.
+ */
 final class LocalStatus {
 
-    /** Four times what it takes to connect to a healthy server that is not busy. */
+    /** Four times as long as it takes to connect to a healthy server that is not busy. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final Duration statusTimeout;
@@ -37,7 +40,10 @@ final class LocalStatus {
         CompletableFuture<?> unused = response.whenComplete((status, failure) -> connected.countDown());
     }
 
-    /** Waits as long as a healthy server needs at most, and returns whether it has not responded by then. It may still respond later. */
+    /**
+     * Waits for the longest time that a healthy server needs, and returns true if the server has not responded by then.
+     * The server may still respond later.
+     */
     boolean isSlow() throws InterruptedException {
         if (!connected.await(CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             return true;
@@ -52,7 +58,6 @@ final class LocalStatus {
         return false;
     }
 
-    /** Returns the future response. */
     CompletableFuture<ClusterStatus> response() {
         return response;
     }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prints the MIB and the user definitions for SNMP consoles. */
+/** Prints the MIB and the SNMPv3 user definitions for monitoring systems. */
 @Command(
         name = "mib",
         description = "Print AWA-MIB, the SNMP MIB from which monitoring systems read object names and types.",

@@ -36,13 +36,16 @@ public final class RehearseCommand extends StatusQueryCommand {
     @Option(names = "--zone", description = "Treat the name as a zone, even if a node has the same name.")
     private boolean isZone;
 
-    /** What is lost, and whether writes would continue if everything in {@code dependsOn} survived. */
+    /**
+     * The simulated loss of a node or zone. {@code canWrite} is true if writes would continue, provided that everything
+     * in {@code dependsOn} survives.
+     */
     private record Loss(String kind, String name, List<String> nodes, boolean canWrite, List<String> dependsOn) {}
 
     /**
-     * A leadership of a lost node.
+     * A leadership that a lost node holds, and that would therefore move.
      *
-     * @param successors one of these would take over
+     * @param successors the nodes of which one would take over
      */
     private record Move(String name, String from, List<String> successors) {}
 
@@ -102,13 +105,17 @@ public final class RehearseCommand extends StatusQueryCommand {
                                 + "\"; awa status shows the nodes and their zones (awa.node.zone)");
     }
 
-    /** The status predicts one successor. If that is lost, too, any remaining candidate may follow. */
+    /**
+     * Returns the nodes that could take over a leadership. The status predicts one successor. If that successor is lost
+     * too, any remaining candidate may take over.
+     */
     private static List<String> successors(LeadershipStatus leadership, Loss loss, ClusterStatus status) {
         Optional<String> next = leadership.next();
         if (next.filter(loss.nodes()::contains).isEmpty()) {
             return next.stream().toList();
         }
-        // A package that moves with another one has no candidates of its own. That other package is listed, too.
+        // A package that moves together with another package has no candidates of its own, so any remaining node may
+        // take over. The other package appears in the output too.
         boolean followsGroup = !leadership.candidates().contains(next.orElseThrow());
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE && node.role() != Role.WITNESS)
@@ -157,7 +164,10 @@ public final class RehearseCommand extends StatusQueryCommand {
         }
     }
 
-    /** Returns whether two voters have a working tie-breaker, so that either can be lost. Otherwise the status contains a problem. */
+    /**
+     * Returns true if the cluster has two voters and a working tie-breaker, so that either voter can be lost. The
+     * status would contain a problem if the tie-breaker were missing or not working.
+     */
     private static boolean hasTieBreaker(ClusterStatus status) {
         return status.voters().size() == 2
                 && status.problems().stream()

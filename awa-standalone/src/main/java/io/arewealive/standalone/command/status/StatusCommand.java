@@ -79,7 +79,10 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
         return code;
     }
 
-    /** Queries and prints the status once. It looks for the server every time, since it may have ended or returned in the meantime. */
+    /**
+     * Queries and prints the status once. Looks for the server on every call, because the server may have exited or
+     * restarted since the last call.
+     */
     private int refresh() throws InterruptedException {
         var here = new LocalStatus(() -> serverOptions().connect(shell()), statusTimeout);
         Optional<KnownNodes> known = here.isSlow() ? knownNodes() : Optional.empty();
@@ -93,7 +96,10 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
         }
     }
 
-    /** Queries the other nodes in parallel, because the local server is busy or hangs, and prints the first response. */
+    /**
+     * Prints the first response from either the local server or the other nodes. Called when the local server is busy
+     * or hung; the other nodes are queried while the local request is still pending.
+     */
     private int showFirstResponse(LocalStatus here, KnownNodes known) throws InterruptedException {
         CompletableFuture<View> there = BackgroundTask.call("awa-peer-status", () -> queryPeers(known));
         BackgroundTask.await(here.response(), there);
@@ -110,7 +116,10 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
         }
     }
 
-    /** Prints the status from another node, or else the last known one, because the local server does not respond. */
+    /**
+     * Prints the status from another node, or else the last known status. Called when the local server does not
+     * respond.
+     */
     private int showPeerStatus(RuntimeException why) throws InterruptedException {
         requireAllowed(why);
         KnownNodes known = knownNodes().orElseThrow(() -> why);

@@ -1,4 +1,4 @@
-/** The commands that show the cluster and its history, also for monitoring systems. */
+/** The commands that show the cluster and its history, and that generate files for monitoring systems. */
 @NullMarked
 package io.arewealive.standalone.command.status;
 
