@@ -48,8 +48,8 @@ public abstract class AskingCommand {
 
     /** Returns the value of {@code --timeout}, if it was given explicitly. */
     public Optional<Duration> explicitTimeout() {
-        return Optional.of(serverOptions.timeout())
-                .filter(any -> spec.commandLine().getParseResult().hasMatchedOption("--timeout"));
+        boolean isGiven = spec.commandLine().getParseResult().hasMatchedOption("--timeout");
+        return isGiven ? Optional.of(serverOptions.timeout()) : Optional.empty();
     }
 
     /** Returns the nodes known from the data directory; empty if the server was selected by its address. */

@@ -53,9 +53,11 @@ final class PeersCheck {
             socket.connect(new InetSocketAddress(address, peer.port()), TIMEOUT_MILLIS);
             String took = String.format(java.util.Locale.ROOT, "%.1f ms", (System.nanoTime() - begin) / 1e6);
             Finding reached = Finding.ok(SUBJECT, where + " is reachable from here in " + took);
-            return Optional.of(new Handshake(context.config()))
-                    .filter(handshake -> usesTls(context))
-                    .flatMap(handshake -> handshake.with(where, address, peer.port()))
+            if (!usesTls(context)) {
+                return List.of(reached);
+            }
+            return new Handshake(context.config())
+                    .with(where, address, peer.port())
                     .map(greeted -> List.of(reached, greeted))
                     .orElse(List.of(reached));
         } catch (java.net.ConnectException e) {

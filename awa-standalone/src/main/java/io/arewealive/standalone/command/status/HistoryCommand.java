@@ -22,6 +22,7 @@ import io.arewealive.status.Section;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -126,7 +127,7 @@ public final class HistoryCommand extends ServerCommand {
         return new CurrentPlacement(
                 true,
                 each.name(),
-                each.node().filter(node -> each.state().isRunning()),
+                each.state().isRunning() ? each.node() : Optional.empty(),
                 each.state() == PackageState.HALTED);
     }
 }

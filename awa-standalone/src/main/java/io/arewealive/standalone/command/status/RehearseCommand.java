@@ -55,10 +55,8 @@ public final class RehearseCommand extends StatusQueryCommand {
 
     @Override
     protected int show(ClusterStatus status, Optional<Server> server) {
-        Loss loss = lossOfNode(status)
-                .filter(any -> !isZone)
-                .or(() -> lossOfZone(status))
-                .orElseThrow(() -> notFound(status));
+        Optional<Loss> nodeLoss = isZone ? Optional.empty() : lossOfNode(status);
+        Loss loss = nodeLoss.or(() -> lossOfZone(status)).orElseThrow(() -> notFound(status));
         List<Move> moves = status.leaderships().stream()
                 .filter(each -> each.leader().filter(loss.nodes()::contains).isPresent())
                 .map(each -> new Move(each.name(), each.leader().orElseThrow(), successors(each, loss, status)))
