@@ -55,7 +55,7 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
     }
 
     /** The result of querying a node: a response or a failure. */
-    private record CommandIdOption(String name, Optional<Response> answer, String failure) {}
+    private record Attempt(String name, Optional<Response> answer, String failure) {}
 
     static PeerPoll of(KnownNodes known, StatusClient client) throws InterruptedException {
         return of(known, client, TOTAL_TIMEOUT);
@@ -69,11 +69,11 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
         ExecutorService threads =
                 Executors.newFixedThreadPool(MAX_PARALLEL, work -> Threads.helper("awa-peer-poll", work));
         try {
-            CompletionService<CommandIdOption> attempts = new ExecutorCompletionService<>(threads);
+            CompletionService<Attempt> attempts = new ExecutorCompletionService<>(threads);
             Map<String, String> failures = new TreeMap<>();
             for (KnownNodes.Row row : others) {
                 failures.put(row.name(), TIMEOUT_FAILURE);
-                Future<CommandIdOption> unused = attempts.submit(() -> attempt(row, known, client));
+                Future<Attempt> unused = attempts.submit(() -> attempt(row, known, client));
             }
             return gather(attempts, failures, timeout);
         } finally {
@@ -95,16 +95,16 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
     }
 
     private static PeerPoll gather(
-            CompletionService<CommandIdOption> attempts, Map<String, String> failures, Duration timeout)
+            CompletionService<Attempt> attempts, Map<String, String> failures, Duration timeout)
             throws InterruptedException {
         Optional<Response> best = Optional.empty();
         long end = System.nanoTime() + timeout.toNanos();
         for (int waiting = failures.size(); waiting > 0; waiting--) {
-            Future<CommandIdOption> next = attempts.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            Future<Attempt> next = attempts.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;
             }
-            CommandIdOption attempt = result(next);
+            Attempt attempt = result(next);
             failures.put(attempt.name(), attempt.failure());
             if (attempt.answer().isPresent()) {
                 if (best.isEmpty()) {
@@ -120,7 +120,7 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
         return new PeerPoll(best, failures);
     }
 
-    private static CommandIdOption result(Future<CommandIdOption> done) throws InterruptedException {
+    private static Attempt result(Future<Attempt> done) throws InterruptedException {
         try {
             return done.get();
         } catch (ExecutionException e) {
@@ -128,14 +128,14 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
         }
     }
 
-    private static CommandIdOption attempt(KnownNodes.Row row, KnownNodes known, StatusClient client) {
+    private static Attempt attempt(KnownNodes.Row row, KnownNodes known, StatusClient client) {
         try {
             ClusterStatus status = StatusCodec.decode(client.ask(row.host(), row.port(), known.clusterId()));
-            return new CommandIdOption(row.name(), Optional.of(new Response(row.address(), status)), "");
+            return new Attempt(row.name(), Optional.of(new Response(row.address(), status)), "");
         } catch (IOException e) {
-            return new CommandIdOption(row.name(), Optional.empty(), String.valueOf(e.getMessage()));
+            return new Attempt(row.name(), Optional.empty(), String.valueOf(e.getMessage()));
         } catch (WireException e) {
-            return new CommandIdOption(
+            return new Attempt(
                     row.name(),
                     Optional.empty(),
                     "its response cannot be read, possibly because it runs a newer version of AWA: " + e.getMessage());
