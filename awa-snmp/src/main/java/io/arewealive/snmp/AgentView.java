@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exposes one instance through an SNMP agent, and sends notifications about it. */
+/** Exposes one node through an SNMP agent, and sends the node's notifications. */
 final class AgentView implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentView.class);

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Supplies the latest view of an instance. The status is indexed only once after each publication. Thread-safe, never blocks. */
+/**
+ * Supplies the latest {@link View} of a node. Each published status is indexed only once. Thread-safe; never blocks.
+ */
 final class LatestView implements Supplier<View> {
 
-    /** The maximum number of changes, and of events. */
+    /** The maximum number of rows in the change table and in the event table. */
     static final int MAX_ROWS = 1_000;
 
     private final Awa awa;
@@ -31,9 +33,7 @@ final class LatestView implements Supplier<View> {
     }
 
     @Override
-    @SuppressWarnings(
-            "ReferenceEquality") // the status object changes only with a new publication; comparing two statuses takes
-    // long
+    @SuppressWarnings("ReferenceEquality") // the status object changes only when published, and equals is slow
     public View get() {
         var status = awa.status();
         View previous = last;

@@ -8,7 +8,10 @@ import io.arewealive.snmp.mib.Rows;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The newest events of the cluster. A node has that many in memory, so reading them never waits for its database. Thread-safe. */
+/**
+ * Supplies the newest {@link LatestView#MAX_ROWS} cluster events. A node keeps that many events in memory, so reading
+ * them never waits for its database. Thread-safe.
+ */
 final class NewestEvents implements Supplier<Rows<Event>> {
 
     private final Events events;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the receivers of notifications from {@code awa.snmp.trap.*}. */
+/** Reads the notification receivers from the {@code awa.snmp.trap.*} settings. */
 final class ReceiverReader {
 
     private static final Pattern TARGET =

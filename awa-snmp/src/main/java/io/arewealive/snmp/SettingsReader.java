@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads the {@code awa.snmp.*} settings, and collects all problems with them. */
+/** Reads the {@code awa.snmp.*} settings, and collects all configuration problems. */
 final class SettingsReader {
 
     private static final String USERS = "awa.snmp.users.";
@@ -43,9 +43,9 @@ final class SettingsReader {
     }
 
     /**
-     * Returns the settings of this instance.
+     * Returns the SNMP settings of this node.
      *
-     * @throws ConfigException with all problems
+     * @throws ConfigException if the settings are invalid; the exception lists all problems
      */
     static SnmpSettings read(ExtensionSettings settings) {
         var reader = new SettingsReader(settings);

@@ -9,7 +9,10 @@ import org.snmp4j.security.SecurityProtocols;
 import org.snmp4j.security.UsmTimeTable;
 import org.snmp4j.version.VersionInfo;
 
-/** Checks the SNMP4J on the class path, whose version the application determines. It tries the newest feature that each part needs. */
+/**
+ * Checks the SNMP4J version on the class path, which is chosen by the application. Each check tries the newest SNMP4J
+ * feature that the agent or the notifications need.
+ */
 final class Snmp4jVersion {
 
     private static final String SUPPORTED =
@@ -17,7 +20,11 @@ final class Snmp4jVersion {
 
     private Snmp4jVersion() {}
 
-    /** @throws StartException if the agent cannot run with this version */
+    /**
+     * Checks that the agent can run with the SNMP4J version on the class path.
+     *
+     * @throws StartException if SNMP4J is missing or too old
+     */
     static void requireAgent() {
         try {
             var unused = new SecurityProtocols(SecurityProtocols.SecurityProtocolSet.none);
@@ -27,7 +34,10 @@ final class Snmp4jVersion {
         }
     }
 
-    /** Returns why notifications cannot be sent; empty if they can. Earlier versions cannot limit what they store about receivers. */
+    /**
+     * Returns a problem if SNMP4J is too old to send notifications, and empty otherwise. Older versions cannot limit
+     * the number of receiver engines that they cache.
+     */
     static Optional<Problem> problemOfNotifications(String node) {
         try {
             var unused = UsmTimeTable.class.getMethod("setMaxDiscoveredEntries", int.class);

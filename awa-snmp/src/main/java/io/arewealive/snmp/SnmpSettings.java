@@ -10,9 +10,9 @@ import java.util.List;
  * The {@code awa.snmp.*} settings.
  *
  * @param address the address on which the agent listens
- * @param root the root of AWA-MIB
- * @param principals who has access to the agent
- * @param receivers the receivers of notifications
+ * @param root the root OID of AWA-MIB
+ * @param principals the users and the community that may access the agent
+ * @param receivers the notification receivers
  */
 record SnmpSettings(ListenAddress address, Root root, Principals principals, List<Receiver> receivers) {
 

@@ -16,20 +16,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Keeps one port of an agent bound to the configured addresses while these appear and disappear. */
+/** Keeps one port of an agent bound to the configured addresses as they are added to and removed from the machine. */
 final class AddressBinder {
 
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private static final int MAX_ADDRESSES = 256;
-    /** The address that Debian assigns to its own host name. No interface has it, but requests arrive there nevertheless. */
+    /**
+     * The address that Debian assigns to the machine's host name. No network interface lists this address, but it still
+     * receives requests.
+     */
     private static final byte[] DEBIAN_HOST_ADDRESS = {127, 0, 1, 1};
 
     private final String hostName;
     private final Socket socket;
     private int port;
-    private Optional<InetAddress> resolvedHost =
-            Optional.empty(); // the address of the host, once the agent has listened on it
+    private Optional<InetAddress> resolvedHost = Optional.empty(); // cached after the first successful bind
     private Map<String, IOException> unbound = Map.of();
 
     private AddressBinder(String hostName, int port, Socket socket) {
@@ -39,9 +41,10 @@ final class AddressBinder {
     }
 
     /**
-     * Binds a port. If the machine does not have the address yet, {@link #refresh} binds it later.
+     * Binds a port. If the machine does not have the address yet, {@link #refresh} binds the port later.
      *
-     * @throws IOException if the port is in use on one of the addresses, or this process may not use it; it is then bound on none
+     * @throws IOException if the port is in use on one of the addresses, or this process lacks permission to use it;
+     *     the port is then not bound on any address
      */
     static AddressBinder bind(String hostName, int port, Socket socket) throws IOException {
         var binder = new AddressBinder(hostName, port, socket);
@@ -62,12 +65,12 @@ final class AddressBinder {
         return port;
     }
 
-    /** Follows the changes of the addresses of this machine. */
+    /** Updates the bindings to match the current addresses of this machine. */
     void refresh() {
         unbound = listen();
     }
 
-    /** Returns the problem of the addresses that are not bound; empty if there are none. */
+    /** Returns a problem that describes the addresses that could not be bound, or empty if all are bound. */
     Optional<Problem> problem(String node) {
         String others = unbound.size() == 1 ? "" : " and " + (unbound.size() - 1) + " other addresses";
         return unbound.entrySet().stream()
@@ -84,13 +87,19 @@ final class AddressBinder {
                                         + " tries again every " + CHECK_INTERVAL.toSeconds() + " s"));
     }
 
-    /** Only the text, which the C library may translate, tells a privileged port from one that is in use. */
+    /**
+     * Returns true if a bind failed because the port is in use. For a port below 1024, only the exception message
+     * distinguishes this case from missing privileges, and the C library may translate that message.
+     */
     static boolean isTaken(IOException e, int port) {
         return e instanceof BindException
                 && (port >= 1024 || String.valueOf(e.getMessage()).contains("in use"));
     }
 
-    /** Returns whether this machine has the address, so that the port is the cause of a failure. */
+    /**
+     * Returns true if the bind failed because of the port rather than the address. Binding a free port shows whether
+     * this machine has the address.
+     */
     private static boolean isCausedByPort(Map.Entry<String, IOException> failure) {
         try (var any = new DatagramSocket(0, InetAddress.getByName(failure.getKey()))) {
             return any.isBound() && failure.getValue() instanceof BindException;
@@ -99,7 +108,10 @@ final class AddressBinder {
         }
     }
 
-    /** Listens on all addresses that are available now, and returns the others with the reason. */
+    /**
+     * Listens on all configured addresses that are available now, and returns the unavailable addresses with the cause
+     * of each failure.
+     */
     private Map<String, IOException> listen() {
         try {
             InetAddress host = resolvedHost.isPresent() ? resolvedHost.get() : InetAddress.getByName(hostName);
@@ -119,8 +131,8 @@ final class AddressBinder {
     }
 
     /**
-     * Listens on each address of the interfaces, and with one more channel on all other addresses of the machine, such as 127.0.0.5 or
-     * addresses that are routed to it.
+     * Listens on each address of the network interfaces. An additional wildcard channel serves all other addresses of
+     * the machine, such as 127.0.0.5 or addresses that are routed to the machine.
      */
     private Map<String, IOException> listenEverywhere(InetAddress others) throws IOException {
         List<InetAddress> all = NetworkInterface.networkInterfaces()
@@ -130,11 +142,11 @@ final class AddressBinder {
         List<InetAddress> most = new ArrayList<>(all.subList(0, Math.min(MAX_ADDRESSES, all.size())));
         most.add(others);
         Map<String, IOException> failures = socket.listenAt(port, most);
-        failures.remove(
-                others.getHostAddress()); // another process uses the port on an address that no interface of this
-        // machine has
-        // Other failures are ignored: the address has just been removed, or the system still checks whether another
-        // machine uses it.
+        // Ignore a failure of the wildcard channel: another process uses the port on an address that no network
+        // interface of this machine lists.
+        failures.remove(others.getHostAddress());
+        // Ignore failures that are not caused by the port: the address has just been removed, or the operating system
+        // is still checking whether another machine uses it.
         failures.entrySet().removeIf(failure -> !isCausedByPort(failure));
         if (all.size() > MAX_ADDRESSES) {
             failures.put(

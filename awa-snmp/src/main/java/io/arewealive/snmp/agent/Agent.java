@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.snmp4j.security.UsmTimeEntry;
 
-/** An SNMP agent: a socket, an engine, and the clusters that it exposes. */
+/** An SNMP agent, which consists of a socket, an SNMP engine, and one context for each cluster that it exposes. */
 public final class Agent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
@@ -44,10 +44,10 @@ public final class Agent implements AutoCloseable {
     /**
      * The node that an agent belongs to.
      *
-     * @param node the name of the node
+     * @param node the node name
      * @param threads creates the thread that answers requests
-     * @param problemListener receives the complete list of problems with the addresses whenever it changes
-     * @param embedded empty in the launcher
+     * @param problemListener receives the complete list of address and port problems whenever the list changes
+     * @param embedded the embedded node; empty if the node runs in the launcher
      */
     public record Host(
             String node,
@@ -56,25 +56,28 @@ public final class Agent implements AutoCloseable {
             Optional<EmbeddedNode> embedded) {}
 
     /**
-     * A node in an application, whose agent waits for its port.
+     * A node that is embedded in an application. If the port is in use, the agent of such a node waits for it instead
+     * of failing.
      *
-     * @param views supplies its view of the cluster
-     * @param clock measures the wait
+     * @param views supplies the node's view of the cluster
+     * @param clock measures how long the agent has waited for the port
      */
     public record EmbeddedNode(Supplier<View> views, InstantSource clock) {}
 
     /**
      * Opens an agent that does not expose any cluster yet.
      *
-     * @throws StartException in the launcher, if the port is in use or this process may not use it
+     * @throws StartException if the node runs in the launcher, and the port is in use or this process lacks permission
+     *     to use it
      */
     public static Agent open(ListenAddress place, Principals access, EngineIdentity identity, Host host) {
         var engine = Engine.of(identity, access.users(), access.community().isPresent());
-        // Otherwise, anyone who knows a user name could make the agent compute and store keys for invented engines.
+        // Disable engine discovery. Otherwise, anyone who knows a user name could make the agent compute and store keys
+        // for made-up engine ids.
         engine.usm().setEngineDiscoveryEnabled(false);
         engine.usm()
                 .getTimeTable()
-                .addEntry(new UsmTimeEntry(identity.id(), identity.boots(), 0)); // its own engine is known
+                .addEntry(new UsmTimeEntry(identity.id(), identity.boots(), 0)); // register the local engine
         Socket socket = createSocket(host);
         var agent = new Agent(identity, engine, socket, new AgentPorts(place, socket, host));
         try {
@@ -103,7 +106,7 @@ public final class Agent implements AutoCloseable {
         socket.listen();
     }
 
-    /** Exposes a cluster in the context with its name. */
+    /** Exposes a cluster in an SNMP context that is named after the cluster. */
     public void add(String cluster, AwaMib mib, Supplier<View> views) {
         contexts.add(cluster, new Context(tree(mib), views));
     }
@@ -111,7 +114,7 @@ public final class Agent implements AutoCloseable {
     /**
      * Removes a cluster.
      *
-     * @return whether there are other clusters
+     * @return true if the agent still exposes other clusters
      */
     public boolean remove(String cluster) {
         contexts.remove(cluster);

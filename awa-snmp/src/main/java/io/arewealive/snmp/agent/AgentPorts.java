@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Selects the ports of an agent, and reports their problems. The agent of an embedded node waits for a port that is in use, and sends its
- * notifications meanwhile. After {@link #start}, only the thread of the socket uses this object.
+ * Selects the ports of an agent, and reports problems with them. The agent of an embedded node waits for a port that is
+ * in use, and can still send notifications while it waits. After {@link #start}, only the socket thread uses this
+ * object.
  */
 final class AgentPorts implements AutoCloseable {
 
@@ -28,9 +29,9 @@ final class AgentPorts implements AutoCloseable {
     private final Agent.Host host;
     private final List<AddressBinder> binders = new ArrayList<>();
     private volatile Optional<DefaultPortHolder> holder =
-            Optional.empty(); // while another process has the default port
+            Optional.empty(); // present while another process has the default port
     private Optional<InterfaceWait> wait = Optional.empty();
-    private Optional<Problem> unbound = Optional.empty(); // why there is no port at all
+    private Optional<Problem> unbound = Optional.empty(); // present if no port could be bound
     private Optional<List<Problem>> reported = Optional.empty();
     private long refreshedNanos = System.nanoTime();
 
@@ -41,9 +42,10 @@ final class AgentPorts implements AutoCloseable {
     }
 
     /**
-     * Binds a port, and lets the thread of the socket maintain it.
+     * Binds a port, and schedules its periodic maintenance on the socket thread.
      *
-     * @throws StartException in the launcher, if the port is in use or this process may not use it
+     * @throws StartException if the node runs in the launcher, and the port is in use or this process lacks permission
+     *     to use it
      */
     void start() {
         bindOrWait();
@@ -125,13 +127,16 @@ final class AgentPorts implements AutoCloseable {
         return wait.orElseThrow().problem(host.node(), message, node.clock().instant());
     }
 
-    /** The former port stays bound, because a console may have been configured for it. */
+    /**
+     * Tries to bind the default port too. The fallback port stays bound, because a monitoring system may have been
+     * configured to use it.
+     */
     private void takeOverDefaultPort() {
         try {
             binders.add(AddressBinder.bind(address.host(), ListenAddress.DEFAULT_PORT, socket));
             close();
         } catch (IOException e) {
-            // An instance releases its port only after it has left.
+            // Retry on the next maintenance run: an instance releases its port only after it has left the cluster.
         }
     }
 
@@ -171,7 +176,7 @@ final class AgentPorts implements AutoCloseable {
         return binders.stream().map(binder -> Integer.toString(binder.port())).collect(Collectors.joining(" and "));
     }
 
-    /** Ends the watch of the default port. The ports themselves are closed with the socket. */
+    /** Stops watching the default port. The bound ports are closed with the socket. */
     @Override
     public void close() {
         holder.ifPresent(DefaultPortHolder::close);

@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The access by SNMPv2c.
+ * The SNMPv2c access settings.
  *
  * @param name the community name that requests must contain
  * @param sources the networks from which requests are accepted

@@ -5,9 +5,9 @@ import io.arewealive.snmp.tree.Tree;
 import java.util.function.Supplier;
 
 /**
- * The data of one context.
+ * The data of one SNMP context.
  *
- * @param tree the objects
+ * @param tree the MIB objects that the context exposes
  * @param views supplies the latest view; must return immediately
  */
 public record Context(Tree tree, Supplier<View> views) {}

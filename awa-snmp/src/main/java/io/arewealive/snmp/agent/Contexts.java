@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.snmp4j.smi.OctetString;
 
-/** The contexts of an agent: one for each cluster, by name, and the default context, which is the oldest of them. Thread-safe. */
+/**
+ * The SNMP contexts of an agent, one for each cluster and named after it. The oldest context also serves as the default
+ * context, whose name is empty. Thread-safe.
+ */
 final class Contexts {
 
     private final Map<String, Context> byName = new LinkedHashMap<>();

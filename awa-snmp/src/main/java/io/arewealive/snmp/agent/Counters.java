@@ -7,7 +7,10 @@ import org.snmp4j.event.CounterListener;
 import org.snmp4j.smi.Counter32;
 import org.snmp4j.smi.OID;
 
-/** Counts the events of an SNMP engine by type. There are no counters for single peers, so that memory use stays limited. Thread-safe. */
+/**
+ * Counts the events of an SNMP engine by type. There are no per-peer counters, so that memory use stays bounded.
+ * Thread-safe.
+ */
 final class Counters implements CounterListener {
 
     private static final int MAX_COUNTERS = 256;

@@ -19,12 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the default port belongs to an instance of this cluster that has left. From anything else, an agent must not take it: a
- * server would fail at its restart, and the console of another cluster would read the wrong one.
+ * Determines whether the default port belongs to an instance of this cluster that has left the cluster. An agent must
+ * not take the port over from any other process: a standalone server would fail to restart, and the monitoring system
+ * of another cluster would read data from the wrong cluster.
  *
- * <p>It asks the port itself, because the cluster does not know which nodes share an address, and the previous instance may stop before this one
- * has joined. Only the agent of an embedded node without {@code awa.snmp.port} answers, with the id of its node. That reveals no more than its
- * engine id, and the answer is no larger than the question. Other agents drop the datagram as malformed.
+ * <p>This class queries the port directly, because the cluster does not know which nodes share an address, and the
+ * previous instance may stop before this instance has joined. Only the agent of an embedded node without
+ * {@code awa.snmp.port} answers, and the answer contains its node id. The answer reveals no more than the agent's
+ * engine id does, and is no larger than the query. Other agents drop the query as malformed.
  */
 final class DefaultPortHolder implements AutoCloseable {
 
@@ -47,7 +49,10 @@ final class DefaultPortHolder implements AutoCloseable {
         this.views = views;
     }
 
-    /** Sends the first question to the default port on this local address, without waiting for the answer; empty if that is not possible. */
+    /**
+     * Sends the first query to the default port on the given local address, without waiting for the answer. Returns
+     * empty if the query channel cannot be opened.
+     */
     static Optional<DefaultPortHolder> ask(String host, Supplier<View> views) {
         try {
             InetAddress bound = InetAddress.getByName(host);
@@ -86,7 +91,10 @@ final class DefaultPortHolder implements AutoCloseable {
                 .array();
     }
 
-    /** Returns whether the last holder of the port was a member of this cluster, and has left it. Each call also asks the port again. */
+    /**
+     * Returns true if the last holder of the port was a member of this cluster and has left it. Also queries the port
+     * again if the holder is known or the set of online nodes has changed.
+     */
     boolean hasLeft() {
         receive();
         View view = views.get();
@@ -94,7 +102,7 @@ final class DefaultPortHolder implements AutoCloseable {
             holder = Optional.empty(); // another program has the port now
         }
         boolean hasChanged = updateOnline(view);
-        if (holder.isPresent() || hasChanged) { // other programs are not bothered without a cause
+        if (holder.isPresent() || hasChanged) { // avoid needless queries to unrelated programs
             send();
         }
         return holder.filter(node -> hasLeft(node, view)).isPresent();
@@ -109,7 +117,10 @@ final class DefaultPortHolder implements AutoCloseable {
         return !online.equals(before);
     }
 
-    /** An ephemeral node is deleted when it has left or was lost, possibly before this one has seen its row. */
+    /**
+     * Returns true if the node has left this cluster or was deleted from it. An ephemeral node is deleted after it has
+     * left or was lost, possibly before the local node has seen its row, so the change history is searched too.
+     */
     private boolean hasLeft(NodeId node, View view) {
         for (NodeStatus row : view.status().nodes()) {
             if (row.id().equals(node)) {
@@ -146,7 +157,7 @@ final class DefaultPortHolder implements AutoCloseable {
                     unanswered = 0;
                 }
             } catch (PortUnreachableException e) {
-                unanswered = 0; // the port is free, so its last holder is still the same
+                unanswered = 0; // the port is free, so no other program has replaced the last holder
             } catch (IOException e) {
                 LOG.debug("snmp: reading from the holder of the default port failed: {}", e.toString());
                 return;

@@ -16,11 +16,11 @@ import org.snmp4j.security.SecurityProtocols.SecurityProtocolSet;
 import org.snmp4j.security.USM;
 
 /**
- * An SNMP engine that shares nothing with other engines in the same JVM, whether of AWA or of the application: the singletons of SNMP4J are
- * not modified. Supports SNMPv3 and optionally SNMPv2c, but not SNMPv1.
+ * An SNMP engine that shares no state with other engines in the same JVM, whether they belong to AWA or to the
+ * application. The SNMP4J singletons are not modified. Supports SNMPv3 and optionally SNMPv2c, but not SNMPv1.
  *
  * @param dispatcher receives and sends messages
- * @param usm the users
+ * @param usm the user-based security model, which holds the users
  * @param counters the statistics
  */
 public record Engine(MessageDispatcher dispatcher, USM usm, Counters counters) {
@@ -45,8 +45,8 @@ public record Engine(MessageDispatcher dispatcher, USM usm, Counters counters) {
         var models = new SecurityModels().addSecurityModel(usm);
         var v3 = new ReadableReports(identity.id().getValue(), protocols, models, support);
         v3.setMaxEngineIdCacheSize(MAX_PEERS);
-        // SNMP4J derives the first message id from the low 16 bits of the boot counter, shifted. Half of the results
-        // are negative, and receivers drop such messages.
+        // Make the first message id non-negative. SNMP4J derives it by shifting the low 16 bits of the boot counter, so
+        // half of the results are negative, and receivers drop messages with a negative id.
         v3.setCurrentMsgID(v3.getNextMsgID() & Integer.MAX_VALUE);
         var dispatcher = new MessageDispatcherImpl();
         dispatcher.addMessageProcessingModel(v3);

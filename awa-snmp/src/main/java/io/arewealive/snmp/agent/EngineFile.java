@@ -30,10 +30,10 @@ public final class EngineFile {
     private EngineFile() {}
 
     /**
-     * Returns the identity for this start, and stores it.
+     * Returns the engine identity for this startup, with an increased boot counter, and stores it.
      *
-     * @param directory the directory of the file; empty to store nothing
-     * @param node the text that the id of a new engine is derived from
+     * @param directory the directory that contains the file; if empty, nothing is stored
+     * @param node the text from which the id of a new engine is derived
      * @param now the current time
      */
     public static EngineIdentity next(Optional<Path> directory, String node, Instant now) {
@@ -85,7 +85,7 @@ public final class EngineFile {
                 channel.force(true);
             }
             Files.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // Windows cannot open it
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // not on Windows
                 try (var channel = FileChannel.open(directory)) {
                     channel.force(true);
                 }

@@ -13,7 +13,10 @@ import org.snmp4j.smi.OctetString;
 public record EngineIdentity(OctetString id, int boots) {
 
     private static final int MAX_LENGTH = 32;
-    /** The enterprise number of SNMP4J, which begins the ids of its engines, and 4 for the format "text". */
+    /**
+     * The engine id prefix: the enterprise number of SNMP4J, as in SNMP4J's own engine ids, followed by 4 for the
+     * format "text".
+     */
     private static final byte[] PREFIX = {(byte) 0x80, 0x00, 0x13, 0x70, 4};
 
     /** Returns the id of a new engine for this node. */
@@ -21,7 +24,7 @@ public record EngineIdentity(OctetString id, int boots) {
         return idOf(node.toString().replace("-", ""));
     }
 
-    /** Returns the id for this text, which is truncated if it is too long. */
+    /** Returns an engine id that contains the given text, truncated to fit. */
     static OctetString idOf(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         var id = new OctetString(PREFIX);

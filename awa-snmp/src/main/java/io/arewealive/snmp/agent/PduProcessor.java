@@ -11,11 +11,11 @@ import org.snmp4j.smi.OID;
 import org.snmp4j.smi.VariableBinding;
 
 /**
- * Creates the response to one request from one view (RFC 3416, 4.2). The response to a GETBULK ends before it exceeds the size of an
- * unfragmented packet, or {@link #MAX_BINDINGS} bindings.
+ * Creates the response to one request from a single view (RFC 3416, 4.2). A GETBULK response is truncated so that it
+ * fits in an unfragmented packet and has at most {@link #MAX_BINDINGS} bindings.
  *
- * @param tree the objects
- * @param view the values
+ * @param tree the MIB objects
+ * @param view the source of their values
  */
 record PduProcessor(Tree tree, View view) {
 
@@ -59,8 +59,8 @@ record PduProcessor(Tree tree, View view) {
     }
 
     /**
-     * Adds the repeated bindings. The first binding of a response is added even if it is too large, because a walk would never end with an
-     * empty response.
+     * Adds the bindings for the repetitions of a GETBULK request. The first binding of a response is added even if it
+     * is too large, because empty responses would make a walk loop forever.
      */
     private void repeat(List<OID> places, int times, int room, List<VariableBinding> answer) {
         int left = room;

@@ -25,10 +25,14 @@ final class PortChannels {
     private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
 
     private final Selector selector;
-    private final Map<String, DatagramChannel> channels = new LinkedHashMap<>(); // by address and scope
+    private final Map<String, DatagramChannel> channels = new LinkedHashMap<>(); // key: address and scope
     private int port;
 
-    /** @param port 0 for a free port, which the first channel selects */
+    /**
+     * Creates an instance without any open channels.
+     *
+     * @param port the UDP port, or 0 to pick a free port when the first channel is opened
+     */
     PortChannels(int port, Selector selector) {
         this.port = port;
         this.selector = selector;
@@ -43,9 +47,9 @@ final class PortChannels {
     }
 
     /**
-     * Listens on these addresses and on no others.
+     * Listens on the given addresses, and closes the channels of all other addresses.
      *
-     * @return the addresses on which this was not possible, with the reason
+     * @return the addresses that could not be bound, with the cause of each failure
      */
     Map<String, IOException> listenAt(Collection<InetAddress> addresses) {
         Map<String, IOException> failures = new LinkedHashMap<>();
@@ -67,7 +71,7 @@ final class PortChannels {
         return failures;
     }
 
-    /** Returns whether this is the wildcard address, or a channel for the wildcard address is open. */
+    /** Returns true if the given address is the wildcard address, or if a wildcard channel is already open. */
     private boolean isCatchAll(InetAddress address) {
         return address.isAnyLocalAddress()
                 || channels.keySet().stream()
@@ -75,8 +79,9 @@ final class PortChannels {
     }
 
     /**
-     * Sets whether another channel may bind the port on the wildcard address, or on an address in addition to it. This is permitted only
-     * while a channel is being opened; otherwise another process could take over the port.
+     * Sets {@code SO_REUSEADDR} on all open channels, so that a wildcard channel and channels for specific addresses
+     * can share the port. The option is enabled only while a channel is being opened; otherwise another process could
+     * take over the port.
      */
     private void setReuseAddress(boolean shared) {
         for (DatagramChannel channel : channels.values()) {

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who has access to the agent.
+ * The users and the community that may access the agent.
  *
- * @param users the SNMPv3 users, who need authentication and encryption
- * @param community the access by SNMPv2c; empty if it is disabled
+ * @param users the SNMPv3 users, who must use authentication and encryption
+ * @param community the SNMPv2c access settings; empty if SNMPv2c is disabled
  */
 public record Principals(List<User> users, Optional<Community> community) {
 

@@ -15,9 +15,9 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.VariableBinding;
 
 /**
- * SNMPv3 processing that sends reports about a wrong user or password without authentication and encryption (RFC 3414, 3.2), so that a
- * client with the wrong one can read them. SNMP4J can do the same, but only by a switch for the whole JVM, which belongs to the
- * application.
+ * An SNMPv3 message processing model that sends reports about a wrong user or password without authentication and
+ * encryption (RFC 3414, 3.2), so that a client with wrong credentials can read them. SNMP4J offers this behavior only
+ * as a JVM-wide setting, which belongs to the application.
  */
 final class ReadableReports extends MPv3 {
 

@@ -20,7 +20,8 @@ import org.snmp4j.smi.TransportIpAddress;
 import org.snmp4j.smi.VariableBinding;
 
 /**
- * Answers requests: checks the access, finds the context, and reads all values from one view. Called on the socket's thread; never blocks.
+ * Answers SNMP requests: checks access, finds the context, and reads all values from a single view. Called on the
+ * socket thread; never blocks.
  */
 final class Responder implements CommandResponder {
 

@@ -34,16 +34,17 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.TransportListener;
 
 /**
- * An SNMP engine that sends notifications, with the identity of the agent.
+ * An SNMP engine that sends notifications, using the engine identity of the agent.
  *
- * <p>It accepts messages only from peers to which it is sending, and only a few of them. An attempt sends at most three datagrams (engine
- * discovery, time synchronization, the notification), whatever the peer returns. After a failed attempt, everything learned about the peer
- * is discarded, because another engine may have taken its place, or it may not have been an SNMP engine at all.
+ * <p>The session accepts messages only from peers to which it is currently sending, and only a few messages for each
+ * attempt. An attempt sends at most three datagrams (engine discovery, time synchronization, the notification),
+ * regardless of what the peer returns. After a failed attempt, everything learned about the peer is discarded, because
+ * another engine may have replaced the peer, or the peer may not have been an SNMP engine at all.
  */
 public final class Session implements AutoCloseable {
 
     private static final int MAX_MESSAGES = 8; // accepted per attempt
-    private static final int MAX_ENGINES = 100; // discovered, but not verified
+    private static final int MAX_ENGINES = 100; // engines that are discovered but not verified
     private static final InetAddress WILDCARD = new InetSocketAddress(0).getAddress();
 
     private final Engine engine;
@@ -62,10 +63,10 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Creates a session. Sockets are opened on free ports when they are needed.
+     * Creates a session. Sockets are opened on demand, on free ports.
      *
-     * @param host the local address of the agent. Notifications are sent from it if it is a specific address of this machine, other than
-     *     loopback, and of the same IP version as the target
+     * @param host the local address of the agent. It is used as the source address of notifications if it is a
+     *     specific, non-loopback address of this machine with the same IP version as the target
      * @param threads creates the threads that receive responses
      */
     public static Session open(String host, EngineIdentity identity, List<User> users, ThreadFactory threads) {
@@ -86,7 +87,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Sends a message. If it needs confirmation, waits for that up to the timeout of the target.
+     * Sends a message. If the message needs a confirmation, waits for the confirmation until the target's timeout
+     * expires.
      *
      * @throws IOException if the message cannot be sent
      */
@@ -183,7 +185,7 @@ public final class Session implements AutoCloseable {
         snmp.close();
     }
 
-    /** An attempt that waits for its response. */
+    /** A send attempt that is waiting for its response. */
     private static final class Attempt {
 
         private final UdpAddress peer;
@@ -197,8 +199,8 @@ public final class Session implements AutoCloseable {
         }
 
         /**
-         * Records a report. During a normal attempt, the peer reports its engine id and, authenticated, its time once each; any other
-         * report is an error.
+         * Records a report PDU from the peer. During a normal attempt, the peer reports its engine id once, and its
+         * time once in an authenticated report. Any other report is an error.
          */
         void record(OID oid, boolean isAuthenticated) {
             isAnswered = true;
@@ -214,7 +216,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Forwards only messages that an attempt waits for. */
+    /** Forwards a message to the dispatcher only if an attempt is waiting for a message from that peer. */
     private final class ResponseFilter implements TransportListener {
 
         private final MessageDispatcher dispatcher;

@@ -25,16 +25,18 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.UdpTransportMapping;
 
 /**
- * One or more UDP ports on one or more local addresses, with a channel for each: a response must be sent from the address at which the request
- * arrived, and Java does not reveal that address.
+ * An SNMP transport that listens on one or more UDP ports and local addresses. Each pair of address and port has its
+ * own channel, because a response must be sent from the address at which the request arrived, and Java does not reveal
+ * that address for a wildcard channel.
  *
- * <p>One daemon thread reads messages and answers them. A message that causes an exception is counted and dropped; the thread continues.
+ * <p>One daemon thread reads messages and answers them. A message that causes an exception is counted and dropped; the
+ * thread continues.
  */
 final class Socket extends UdpTransportMapping {
 
     private static final Logger LOG = LoggerFactory.getLogger(Socket.class);
     private static final int MAX_MESSAGE_BYTES = 65_507;
-    private static final int MAX_MESSAGES_PER_TURN = 64; // messages read from one channel before the next one
+    private static final int MAX_MESSAGES_PER_TURN = 64; // per channel, before serving the next channel
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Selector selector = Selector.open();
@@ -46,17 +48,16 @@ final class Socket extends UdpTransportMapping {
     private Runnable periodicTask = () -> {};
     private Supplier<Duration> taskInterval = () -> Duration.ofDays(1);
     private Function<byte[], Optional<byte[]>> interceptor = message -> Optional.empty();
-    private long failureCount; // used only by the thread
+    private long failureCount; // used only by the socket thread
 
     /**
      * Creates a socket that does not listen on any address yet.
      *
-     * @param port 0 for a free port
-     * @param threads creates the thread of this socket
+     * @param port the UDP port, or 0 for a free port
+     * @param threads creates the socket thread
      */
     Socket(int port, ThreadFactory threads) throws IOException {
-        super(new UdpAddress(
-                InetAddress.getLoopbackAddress(), port)); // without an address, it would resolve the name of this host
+        super(new UdpAddress(InetAddress.getLoopbackAddress(), port)); // an explicit address avoids a host name lookup
         this.maxInboundMessageSize = MAX_MESSAGE_BYTES;
         this.thread = threads.newThread(this::run);
         setAsyncMsgProcessingSupported(false);
@@ -77,15 +78,15 @@ final class Socket extends UdpTransportMapping {
     }
 
     /**
-     * Listens on the port of this socket at these addresses, and at no others.
+     * Binds this socket's port on the given addresses, and unbinds it on all other addresses.
      *
-     * @return the addresses on which this was not possible, with the reason
+     * @return the addresses that could not be bound, with the cause of each failure
      */
     Map<String, IOException> listenAt(Collection<InetAddress> addresses) {
         return listenAt(udpAddress.getPort(), addresses);
     }
 
-    /** Like {@link #listenAt(Collection)}, for any port. The other ports of this socket stay as they are. */
+    /** Like {@link #listenAt(Collection)}, but for the given port. The other ports of this socket are not affected. */
     Map<String, IOException> listenAt(int port, Collection<InetAddress> addresses) {
         synchronized (ports) {
             PortChannels channels = ports.getOrDefault(port, new PortChannels(port, selector));
@@ -102,12 +103,15 @@ final class Socket extends UdpTransportMapping {
         }
     }
 
-    /** Sets what answers the datagrams that are not SNMP; it returns empty for all others. Must be called before {@link #listen}. */
+    /**
+     * Sets the function that answers non-SNMP datagrams. The function returns the reply, or empty to pass the datagram
+     * on to the SNMP engine. Must be called before {@link #listen}.
+     */
     void setInterceptor(Function<byte[], Optional<byte[]>> replies) {
         interceptor = replies;
     }
 
-    /** Sets a task that the thread of this socket runs periodically. Must be called before {@link #listen}. */
+    /** Sets a task that the socket thread runs periodically. Must be called before {@link #listen}. */
     void setPeriodicTask(Supplier<Duration> interval, Runnable task) {
         taskInterval = interval;
         periodicTask = task;
@@ -207,7 +211,7 @@ final class Socket extends UdpTransportMapping {
             } else {
                 fireProcessMessage(from, ByteBuffer.wrap(message), reference);
             }
-        } catch (Throwable e) { // one message must not end the agent's thread
+        } catch (Throwable e) { // one message must not kill the socket thread
             if (shouldLogFailure()) {
                 LOG.warn(
                         "snmp: a message of {} octets from {} caused an exception and was dropped; failures so far: {}",

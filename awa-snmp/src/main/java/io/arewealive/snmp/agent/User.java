@@ -10,24 +10,24 @@ import org.snmp4j.security.UsmUser;
 import org.snmp4j.smi.OctetString;
 
 /**
- * An SNMPv3 user, who has access to the agent, and as whom notifications are sent.
+ * An SNMPv3 user. Users can access the agent, and their credentials are used to send notifications.
  *
  * @param name the user name
- * @param auth the protocol for authentication
- * @param authPassword the password for authentication
+ * @param auth the authentication protocol
+ * @param authPassword the authentication password
  * @param strongPriv whether to use AES-256 instead of AES-128
- * @param privPassword the password for encryption
+ * @param privPassword the privacy (encryption) password
  */
 public record User(String name, Auth auth, Secret authPassword, boolean strongPriv, Secret privPassword) {
 
-    /** The protocols for authentication. SHA-1 is only for clients that know no other one, such as Perl's Net::SNMP. */
+    /** The authentication protocols. SHA-1 is only for clients that support nothing else, such as Perl's Net::SNMP. */
     public enum Auth {
         SHA_1,
         SHA_256,
         SHA_512
     }
 
-    /** Returns this user as an object of SNMP4J. */
+    /** Returns this user as an SNMP4J {@link UsmUser}. */
     public UsmUser usm() {
         return new UsmUser(
                 octets(name),

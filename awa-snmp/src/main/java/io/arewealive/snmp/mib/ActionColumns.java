@@ -4,7 +4,7 @@ import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaActionTable}. */
+/** Defines {@code awaActionTable}. */
 final class ActionColumns {
 
     private ActionColumns() {}

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.snmp4j.smi.OID;
 
-/** AWA-MIB below a root. The agent answers from this definition and {@link MibText} prints it, so that both have the same objects. */
+/**
+ * The definition of AWA-MIB under a given root OID. The agent answers requests from this definition and {@link MibText}
+ * prints it, so the agent and the MIB text always have the same objects.
+ */
 public final class AwaMib {
 
     /** The default root: part of Net-SNMP's tree for private experiments. */
@@ -37,17 +40,17 @@ public final class AwaMib {
         return new OID(root);
     }
 
-    /** Returns the prefix of scalars, before their number. */
+    /** Returns the OID prefix of the cluster scalars, to which a scalar's number is appended. */
     public OID clusterOid() {
         return below(OBJECTS, CLUSTER);
     }
 
-    /** Returns the prefix of the columns of a table, before their number. */
+    /** Returns the OID of a table's entry, to which a column's number is appended. */
     public OID entryOid(Table<?> table) {
         return below(OBJECTS, table.number(), 1);
     }
 
-    /** Returns the identifier of a notification. */
+    /** Returns the OID of a notification. */
     public OID noticeOid(NotificationType notice) {
         return below(0, notice.number());
     }
@@ -62,12 +65,12 @@ public final class AwaMib {
         return cluster;
     }
 
-    /** Returns all tables, by number. */
+    /** Returns all tables, ordered by number. */
     public List<Table<?>> tables() {
         return tables;
     }
 
-    /** Returns all notifications, by number. */
+    /** Returns all notifications, ordered by number. */
     public List<NotificationType> notices() {
         return notices;
     }
@@ -100,7 +103,7 @@ public final class AwaMib {
                 .orElseThrow(() -> new IllegalArgumentException(name));
     }
 
-    /** Returns the identifier of a scalar or column, without the instance. */
+    /** Returns the OID of a scalar or column, without the instance suffix. */
     public OID oid(String name) {
         Stream<OID> scalars = cluster.stream()
                 .filter(leaf -> leaf.name().equals(name))

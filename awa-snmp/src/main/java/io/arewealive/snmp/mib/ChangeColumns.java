@@ -4,7 +4,7 @@ import io.arewealive.node.NodeChange;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaNodeChangeTable}. */
+/** Defines {@code awaNodeChangeTable}. */
 final class ChangeColumns {
 
     private ChangeColumns() {}

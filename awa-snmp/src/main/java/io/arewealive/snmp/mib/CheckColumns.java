@@ -4,7 +4,7 @@ import io.arewealive.check.CheckStatus;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaCheckTable}. */
+/** Defines {@code awaCheckTable}. */
 final class CheckColumns {
 
     private CheckColumns() {}

@@ -5,8 +5,9 @@ import java.util.List;
 /**
  * A textual convention that AWA-MIB defines itself.
  *
- * <p>Most of them could be imported. But Debian has the modules that define them in a non-free package, and Net-SNMP prints a warning for a
- * missing module with every command. It needs no files for the basic modules of SMIv2, which all modules import.
+ * <p>Most of these conventions could be imported from standard MIB modules. However, Debian ships those modules in a
+ * non-free package, and every Net-SNMP command prints a warning if a module is missing. Net-SNMP needs no files for the
+ * basic SMIv2 modules, which every MIB module imports.
  *
  * @param name the name of the convention
  * @param hint the {@code DISPLAY-HINT} in SMIv2 syntax; empty if none is needed

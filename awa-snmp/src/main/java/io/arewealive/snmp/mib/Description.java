@@ -13,7 +13,7 @@ import io.arewealive.status.Summary;
 import java.time.Duration;
 import java.util.List;
 
-/** The parts of AWA-MIB other than its tables: conventions, scalars and notifications. */
+/** Defines the enumerations, scalars and notifications of AWA-MIB, and lists its tables. */
 final class Description {
 
     static final Enumeration<NodeState> NODE_STATE = new Enumeration<>(
@@ -80,7 +80,7 @@ final class Description {
                         "milliseconds",
                         "The age of the status. A new status is published at least every second; an older one indicates"
                                 + " a problem of the reporting node itself.",
-                        view -> Math.max( // the clock may have been set back since then
+                        view -> Math.max( // the clock may have been set back since the status was taken
                                 0,
                                 view.asked().toEpochMilli()
                                         - view.status().takenAt().toEpochMilli())),

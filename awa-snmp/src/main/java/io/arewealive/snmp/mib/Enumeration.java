@@ -20,7 +20,7 @@ record Enumeration<E extends Enum<E>>(String name, String description, List<E> v
         values = List.copyOf(values);
     }
 
-    /** Returns the type of objects whose value is the name of one of these values. */
+    /** Returns the syntax for objects of this enumeration. The syntax encodes the name of a value as its number. */
     Syntax<String> words() {
         List<String> words = values.stream().map(Enumeration::word).toList();
         return new Syntax<>(name, word -> new Integer32(words.indexOf(word.toLowerCase(Locale.ROOT)) + 1));

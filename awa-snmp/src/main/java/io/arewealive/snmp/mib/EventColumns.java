@@ -6,7 +6,7 @@ import io.arewealive.show.Column;
 import java.util.List;
 import java.util.function.Function;
 
-/** {@code awaEventTable}. */
+/** Defines {@code awaEventTable}. */
 final class EventColumns {
 
     private EventColumns() {}

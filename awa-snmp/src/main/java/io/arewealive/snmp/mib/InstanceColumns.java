@@ -4,7 +4,7 @@ import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaInstanceTable}. */
+/** Defines {@code awaInstanceTable}. */
 final class InstanceColumns {
 
     private InstanceColumns() {}

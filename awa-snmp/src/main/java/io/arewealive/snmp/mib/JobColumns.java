@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** {@code awaJobTable}. */
+/** Defines {@code awaJobTable}. */
 final class JobColumns {
     private JobColumns() {}
 
-    /** A job, and when it was observed. */
+    /** A job status, and the time at which it was observed. */
     record ObservedJob(JobStatus job, Instant time) {}
 
     static Table<ObservedJob> table() {

@@ -4,7 +4,7 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaLeadershipTable}. */
+/** Defines {@code awaLeadershipTable}. */
 final class LeadershipColumns {
 
     private LeadershipColumns() {}

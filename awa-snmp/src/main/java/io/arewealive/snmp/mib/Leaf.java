@@ -6,14 +6,14 @@ import java.util.function.Function;
 import org.snmp4j.smi.Variable;
 
 /**
- * An object that has values: a scalar, or a column of a table.
+ * A MIB object that has values: a scalar or a table column.
  *
  * @param number the last sub-identifier before the instance
  * @param name for example {@code awaNodeStatus}
  * @param syntax the type
- * @param units the unit of a number that counts or measures something; otherwise empty
- * @param description the meaning
- * @param read returns the value; an unknown value has no instance
+ * @param units the unit, if the value counts or measures something; otherwise empty
+ * @param description the text of the {@code DESCRIPTION} clause
+ * @param read returns the value, or empty if the value is unknown; the object then has no instance
  * @param <T> the type that the value is read from
  */
 public record Leaf<T>(
@@ -24,13 +24,13 @@ public record Leaf<T>(
         String description,
         Function<T, Optional<Variable>> read) {
 
-    /** Creates an object from a column of an API record, with its description and unit. */
+    /** Creates an object from a column of an API record, using the column's description and unit. */
     static <T> Leaf<T> of(int number, String name, Column<T> column) {
         return of(number, name, Syntax.of(column.kind()), column);
     }
 
-    /** Creates an object from a column of an API record, with a more specific type. */
-    @SuppressWarnings("unchecked") // a column returns values of its kind
+    /** Creates an object from a column of an API record, using the given syntax instead of the column's default. */
+    @SuppressWarnings("unchecked") // the caller passes a syntax that matches the column's kind
     static <T, V> Leaf<T> of(int number, String name, Syntax<V> syntax, Column<T> column) {
         return new Leaf<>(
                 number,

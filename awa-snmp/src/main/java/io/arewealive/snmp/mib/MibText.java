@@ -35,7 +35,10 @@ public final class MibText {
     private static final Pattern DOT = Pattern.compile("\\.");
     private static final Pattern SPACE = Pattern.compile(" ");
 
-    /** Newest first. RFC 2578, section 10: each change adds a revision, and none is removed. */
+    /**
+     * The module revisions, newest first. Every change adds a revision, and revisions are never removed (RFC 2578,
+     * section 10).
+     */
     private static final List<Map.Entry<String, String>> REVISIONS = List.of(
             Map.entry("202701020000Z", "Adds the maintenance window of the reporting node."),
             Map.entry("202612310000Z", "Adds the general notifications of alerts."),
@@ -44,7 +47,10 @@ public final class MibText {
             Map.entry("202612220000Z", "The cluster, its nodes, leaderships, packages, services, changes and events."),
             Map.entry("202611280000Z", "The cluster, its nodes, changes and events."));
 
-    /** RFC 2580, section 7: a released group or compliance statement gains no member. New objects need a new one of each. */
+    /**
+     * The groups that were added after {@code awaCompliance} was released. A released group or compliance statement
+     * must not gain members (RFC 2580, section 7), so new objects need a new group and a new compliance statement.
+     */
     private static final Set<String> LATER_GROUPS = Set.of("awaCodeGroup");
 
     private static final List<String> MAINTENANCE_OBJECTS = List.of("awaClusterViewerMaintenance");
@@ -96,7 +102,10 @@ public final class MibText {
         line("END");
     }
 
-    /** Imports only the language elements that Net-SNMP knows without the files of these modules. */
+    /**
+     * Writes the {@code IMPORTS} clause. It imports only the symbols that Net-SNMP knows even if the module files are
+     * missing.
+     */
     private void imports() {
         line("");
         line("IMPORTS");
@@ -125,7 +134,10 @@ public final class MibText {
         line(wrapped("::= { %s }".formatted(parent()), "    "));
     }
 
-    /** Returns the parent of the module as a path. Every number in it has a name: the registered one, if it is known here. */
+    /**
+     * Returns the root OID as a path, such as {@code iso org(3) dod(6) ...}. Every arc except the last is named: with
+     * its registered name if {@link #KNOWN_NAMES} has it, and otherwise with a generated name.
+     */
     private String parent() {
         String[] first = {"ccitt", "iso", "joint-iso-ccitt"};
         var words = new StringBuilder(first[root.text().charAt(0) - '0']);

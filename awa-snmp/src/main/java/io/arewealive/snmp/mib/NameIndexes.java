@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.zip.CRC32;
 
 /**
- * Computes the numbers of rows from their names: 31 bits of the CRC-32 of the name. Every agent therefore uses the same number without
- * coordination, even after an entry was deleted and added again. If two names have the same number, the later one in alphabetical order
- * receives the next free number.
+ * Computes row indexes from row names: an index is 31 bits of the CRC-32 of the name. Every agent therefore uses the
+ * same index without coordination, even after an entry was deleted and added again. If two names collide, the
+ * alphabetically later name gets the next free index.
  */
 public final class NameIndexes {
 
@@ -20,7 +20,7 @@ public final class NameIndexes {
 
     private NameIndexes() {}
 
-    /** Returns the number of each name. */
+    /** Returns the index of each name. */
     public static Map<String, Long> of(Collection<String> names) {
         Map<String, Long> indexes = new HashMap<>(names.size() * 2);
         Set<Long> taken = new HashSet<>(names.size() * 2);
@@ -34,7 +34,7 @@ public final class NameIndexes {
         return indexes;
     }
 
-    /** Returns the number of a name, provided that no other name has it. */
+    /** Returns the index that a name gets if there is no collision. */
     static long preferred(String name) {
         var crc = new CRC32();
         crc.update(name.getBytes(StandardCharsets.UTF_8));

@@ -5,7 +5,7 @@ import io.arewealive.status.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code awaNodeTable}. */
+/** Defines {@code awaNodeTable}. */
 final class NodeColumns {
 
     private static final double MICROS_PER_MILLI = 1000;
@@ -44,7 +44,10 @@ final class NodeColumns {
         return NodeStatus.COLUMNS.column(name);
     }
 
-    /** Converts milliseconds to microseconds, because SMIv2 has only integers. */
+    /**
+     * Creates the latency column. Its unit is microseconds instead of fractional milliseconds, because SMIv2 has only
+     * integers.
+     */
     private static Leaf<NodeStatus> latency(int number, String name, Column<NodeStatus> column) {
         return new Leaf<>(
                 number,

@@ -4,7 +4,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaPackageTable}. */
+/** Defines {@code awaPackageTable}. */
 final class PackageColumns {
 
     private PackageColumns() {}

@@ -5,7 +5,7 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import java.util.List;
 
-/** {@code awaProblemTable} and {@code awaCodeTable}. */
+/** Defines {@code awaProblemTable} and {@code awaCodeTable}. */
 final class ProblemColumns {
 
     private ProblemColumns() {}

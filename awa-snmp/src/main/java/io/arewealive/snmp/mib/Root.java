@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The root of AWA-MIB: the object identifier below which all its objects are.
+ * The root OID of AWA-MIB, under which all its objects are located.
  *
- * @param text numbers separated by dots; a dot before the first number, as SNMP tools print it, is accepted and removed
+ * @param text numbers separated by dots; a leading dot, as SNMP tools print it, is accepted and removed
  */
 public record Root(String text) {
 
@@ -15,7 +15,10 @@ public record Root(String text) {
     private static final int MAX_LENGTH = 60;
     private static final long MAX_NUMBER = 0xFFFF_FFFFL;
     private static final String INTERNET = "1.3.6.1";
-    /** The subtrees in which other organizations may define objects. */
+    /**
+     * The subtrees of {@code internet} in which anyone may define objects: {@code enterprises} and
+     * {@code experimental}.
+     */
     private static final List<String> ASSIGNABLE = List.of("1.3.6.1.4.1", "1.3.6.1.3");
 
     /** Checks and normalizes the identifier. */

@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /**
- * The rows of a table at one moment, ordered by number. Immutable.
+ * A snapshot of the rows of a table, ordered by SNMP index. Immutable.
  *
  * @param <R> the type of a row
  */
@@ -23,17 +23,17 @@ public final class Rows<R> {
         this.rows = rows;
     }
 
-    /** Creates a table from rows that are already ordered by number. */
+    /** Creates a table from rows that are already ordered by index. */
     public static <R> Rows<R> ascending(List<R> rows, ToLongFunction<R> index) {
         return new Rows<>(rows.stream().mapToLong(index).toArray(), List.copyOf(rows));
     }
 
-    /** Creates a table whose rows are numbered from 1 in this order. */
+    /** Creates a table whose rows are indexed from 1 in list order. */
     static <R> Rows<R> numbered(List<R> rows) {
         return new Rows<>(LongStream.rangeClosed(1, rows.size()).toArray(), List.copyOf(rows));
     }
 
-    /** Creates a table from rows with different names, numbered by {@link NameIndexes}. */
+    /** Creates a table from rows with unique names, indexed by {@link NameIndexes}. */
     static <R> Rows<R> named(List<R> rows, Function<R, String> name) {
         Map<String, Long> indexes = NameIndexes.of(rows.stream().map(name).toList());
         ToLongFunction<R> index = row -> indexes.getOrDefault(name.apply(row), 0L);
@@ -45,7 +45,7 @@ public final class Rows<R> {
         return indexes.length;
     }
 
-    /** Returns the number of the row at this position. */
+    /** Returns the SNMP index of the row at this position. */
     public long index(int position) {
         return indexes[position];
     }
@@ -55,12 +55,12 @@ public final class Rows<R> {
         return rows.get(position);
     }
 
-    /** Returns the position of the row with this number; negative if there is none. */
+    /** Returns the position of the row with this SNMP index, or a negative value if there is none. */
     public int positionOf(long index) {
         return Arrays.binarySearch(indexes, index);
     }
 
-    /** Returns the position of the first row with a greater number; {@link #size()} if there is none. */
+    /** Returns the position of the first row with a greater SNMP index, or {@link #size()} if there is none. */
     public int positionAfter(long index) {
         int position = positionOf(index);
         return position >= 0 ? position + 1 : -position - 1;

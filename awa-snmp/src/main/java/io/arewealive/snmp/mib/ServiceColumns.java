@@ -4,7 +4,7 @@ import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.show.Column;
 import java.util.List;
 
-/** {@code awaServiceTable}. */
+/** Defines {@code awaServiceTable}. */
 final class ServiceColumns {
 
     private ServiceColumns() {}

@@ -16,9 +16,9 @@ import org.snmp4j.smi.UnsignedInteger32;
 import org.snmp4j.smi.Variable;
 
 /**
- * A type of values: its name in SMIv2, and its encoding.
+ * An SNMP value type, with its SMIv2 name and its encoding.
  *
- * @param name the name in the text of the module
+ * @param name the type name in the MIB text
  * @param wire encodes a value
  * @param <V> the Java type of the values
  */
@@ -39,23 +39,23 @@ public record Syntax<V>(String name, Function<V, Variable> wire) {
     /** A TCP or UDP port. */
     public static final Syntax<Integer> PORT = new Syntax<>("AwaPort", port -> new UnsignedInteger32(port.longValue()));
 
-    /** A current quantity. */
+    /** A quantity that can increase and decrease. */
     public static final Syntax<Number> GAUGE =
             new Syntax<>("Gauge32", number -> new org.snmp4j.smi.Gauge32(unsigned(number)));
 
     /** A number that only increases, such as a version. */
     public static final Syntax<Long> COUNTER = new Syntax<>("Counter64", Counter64::new);
 
-    /** A number that only increases but counts nothing, so that it has no unit. */
+    /** A number that only increases but is not a count, such as a fencing token. It has no unit. */
     public static final Syntax<Long> TOKEN = new Syntax<>(COUNTER.name(), token -> new Counter64(token));
 
-    /** A map of strings as one text: {@code from=online to=offline}. */
+    /** A map of strings, encoded as one string such as {@code from=online to=offline}. */
     public static final Syntax<Map<String, String>> PAIRS = new Syntax<>(TEXT.name(), Syntax::pairs);
 
-    /** A list of strings as one text, separated by semicolons. */
+    /** A list of strings, encoded as one semicolon-separated string. */
     public static final Syntax<List<String>> TEXTS = new Syntax<>(TEXT.name(), texts -> text(String.join("; ", texts)));
 
-    /** The number of a row. */
+    /** The index of a table row. */
     public static final Syntax<Number> INDEX =
             new Syntax<>("Unsigned32 (1..4294967295)", number -> new UnsignedInteger32(unsigned(number)));
 

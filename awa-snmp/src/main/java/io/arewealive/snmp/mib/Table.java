@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A table of AWA-MIB. Each row is identified by one number.
+ * A table of AWA-MIB. Each row is identified by a single numeric index.
  *
- * @param number the last sub-identifier
- * @param stem the name without {@code Table}
- * @param what what a row represents, in a few words
+ * @param number the last sub-identifier of the table's OID
+ * @param stem the table name without the suffix {@code Table}
+ * @param what a short description of one row
  * @param description the description of the table, a sentence
- * @param indexDescription the description of the number of a row
- * @param columns the columns without the index, which is the first one and not accessible
- * @param rows returns the rows of a view
+ * @param indexDescription the description of the index column
+ * @param columns all columns except the index, which is column 1 and not accessible
+ * @param rows returns the table's rows from a view
  * @param <R> the type of a row
  */
 public record Table<R>(

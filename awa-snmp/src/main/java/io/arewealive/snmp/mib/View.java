@@ -16,21 +16,21 @@ import io.arewealive.status.Summary;
 import java.time.Instant;
 
 /**
- * The data from which one request is answered, so that all its values are consistent. Immutable.
+ * The snapshot from which one request is answered, so that all values in the response are consistent. Immutable.
  *
  * @param status the status of the cluster
  * @param summary the number of nodes in each state
- * @param nodes the nodes, by number
- * @param leaderships the leaderships, by number
- * @param packages the packages, by number
- * @param services the services, by number
- * @param instances the instances, by number
- * @param actions the pending and failed actions, by number
- * @param checks the results of scheduled checks, by number
- * @param jobs the scheduled jobs, by number
+ * @param nodes the nodes, by index
+ * @param leaderships the leaderships, by index
+ * @param packages the packages, by index
+ * @param services the services, by index
+ * @param instances the instances, by index
+ * @param actions the pending and failed actions, by index
+ * @param checks the results of scheduled checks, by index
+ * @param jobs the scheduled jobs, by index
  * @param problems the problems, the most severe first
  * @param changes the newest changes of the node table, by version
- * @param events the newest events of the cluster, by number
+ * @param events the newest cluster events, by event number
  * @param asked when the request arrived
  */
 public record View(
@@ -68,7 +68,9 @@ public record View(
                 asked);
     }
 
-    /** Returns a copy with the values that can change while the status remains the same. */
+    /**
+     * Returns a copy with the given changes, events and request time, which can change while the status stays the same.
+     */
     public View with(Rows<NodeChange> otherChanges, Rows<Event> otherEvents, Instant otherwiseAsked) {
         return new View(
                 status,

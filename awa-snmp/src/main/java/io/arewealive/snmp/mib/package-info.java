@@ -1,4 +1,7 @@
-/** The definition of AWA-MIB, from which the agent answers requests and the text of the module is printed. Pure functions. */
+/**
+ * The definition of AWA-MIB, from which the agent answers requests and the MIB text is generated. The code has no side
+ * effects.
+ */
 @NullMarked
 package io.arewealive.snmp.mib;
 

@@ -7,10 +7,10 @@ import org.snmp4j.mp.SnmpConstants;
 import org.snmp4j.smi.OID;
 
 /**
- * Why a notification was not delivered, as a sentence for operators.
+ * The reason why a notification was not delivered, worded for operators.
  *
  * @param cause the cause
- * @param remedy what to do
+ * @param remedy what the operator should do
  */
 record DeliveryError(String cause, String remedy) {
 

@@ -32,7 +32,10 @@ import org.snmp4j.smi.TimeTicks;
 import org.snmp4j.smi.Variable;
 import org.snmp4j.smi.VariableBinding;
 
-/** Creates the content of notifications. The values are those at the time of the event, not the current ones. */
+/**
+ * Creates the PDUs of notifications. Values that the event contains are taken from the event, so they describe the time
+ * of the event rather than the current state.
+ */
 final class NotificationPayload {
 
     private static final List<String> ALERT_OBJECTS = List.of("awaEventAlert", "awaEventAlertCode");
@@ -43,7 +46,7 @@ final class NotificationPayload {
         this.mib = mib;
     }
 
-    /** Creates the notification of this name for an event. */
+    /** Creates the notification with the given name for an event. */
     PDU of(String noticeName, Event event, View view, long upHundredths) {
         NotificationType type = mib.notice(noticeName);
         var pdu = new ScopedPDU();
@@ -53,7 +56,7 @@ final class NotificationPayload {
         boolean isGeneral = type.objects().contains(ALERT_OBJECTS.get(0));
         Event shown =
                 alert.filter(any -> isGeneral).map(each -> asAlert(event, each)).orElse(event);
-        // A notification may have further objects after those of its definition.
+        // Append the alert objects to the objects in the notification's definition; SNMP permits additional objects.
         Stream.concat(type.objects().stream(), alert.stream().flatMap(any -> ALERT_OBJECTS.stream()))
                 .distinct()
                 .forEach(object -> value(object, shown, view)
@@ -88,7 +91,7 @@ final class NotificationPayload {
         };
     }
 
-    /** Returns one part of the subject of a check event, {@code NAME/NODE}. */
+    /** Returns the check name (part 0) or the node (part 1) from the subject of a check event, {@code NAME/NODE}. */
     private static String partOf(Event event, int part) {
         int slash = event.subject().lastIndexOf('/');
         return part == 0
@@ -100,7 +103,10 @@ final class NotificationPayload {
         return Optional.ofNullable(event.details().get(detail)).map(NotificationPayload::text);
     }
 
-    /** Returns why the node is in its state. An online node has no reason: the event then contains why it was away. */
+    /**
+     * Returns the reason for the node's state. Returns an empty string for an online node, because the reason in the
+     * event then explains the preceding outage.
+     */
     private static String reason(Event event, View view) {
         boolean online = state(event, view) == AwaMib.number(NodeState.ONLINE);
         return online ? "" : event.details().getOrDefault("reason", "");
@@ -175,14 +181,18 @@ final class NotificationPayload {
         return AwaMib.number(known);
     }
 
-    /** Returns the state of a package or job; empty for a state that only newer versions know. */
+    /** Returns the package or job state in the event, or empty if only newer versions know that state. */
     private static <E extends Enum<E>> Optional<E> stateIn(Event event, E[] states) {
         return Arrays.stream(states)
                 .filter(state -> Words.of(state).equals(event.details().get("state")))
                 .findFirst();
     }
 
-    /** The event is information if another one has announced the alert, and it may be about the node of the problem. */
+    /**
+     * Returns a copy of the event with the alert's subject and, if the alert is raised, the alert's severity. The event
+     * itself has severity INFO if an earlier event has already announced the alert, and its subject may be the node
+     * that has the problem.
+     */
     private static Event asAlert(Event event, AlertDetails alert) {
         return new Event(
                 event.stream(),

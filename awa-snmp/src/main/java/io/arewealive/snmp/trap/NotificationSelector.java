@@ -12,17 +12,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects the notification that one receiver gets for an event. The transition of an alert is one notification: its specific one if the receiver
- * asks for that, otherwise the general one.
+ * Selects the notification that one receiver gets for an event. Raising or clearing an alert causes one notification:
+ * the specific notification, such as {@code awaJobFailed}, if the receiver subscribes to its event type, and otherwise
+ * the general {@code awaAlertRaised} or {@code awaAlertCleared}.
  *
- * @param types the types that the receiver asks for; empty for all
+ * @param types the event types that the receiver subscribes to; empty for all types
  */
 record NotificationSelector(Set<String> types) {
 
-    /** Stands for the general notifications in the settings. */
+    /** The type name that selects the general alert notifications in the settings. */
     static final String ALERTS = "awa.alert";
 
-    /** The types of events for which there are specific notifications. Some events of these types cause none. */
+    /** The event types that have specific notifications. Not every event of these types causes a notification. */
     static final List<String> SPECIFIC_TYPES = Stream.of(
                     EventType.NODE_STATUS,
                     EventType.LEADER,
@@ -68,14 +69,16 @@ record NotificationSelector(Set<String> types) {
             case DEGRADED -> event.details().containsKey("job") ? ofJob(event) : Optional.empty();
             case SERVICE -> ofService(event, "awaServiceStatusChanged");
             case CHECK ->
-                "removed".equals(event.details().get("state")) // only a failing check has this event
+                "removed".equals(event.details().get("state")) // published only if the check was failing
                         ? Optional.of("awaCheckRecovered")
                         : ofService(event, isHealthy(event) ? "awaCheckRecovered" : "awaCheckFailed");
             default -> Optional.empty();
         };
     }
 
-    /** Selects alerts and their ends, but no attempts that are repeated. */
+    /**
+     * Selects a notification when a job alert is raised or cleared, but not for a failed attempt that will be retried.
+     */
     private static Optional<String> ofJob(Event event) {
         if (event.severity() != Severity.INFO) {
             return Optional.of("awaJobFailed");
@@ -83,7 +86,10 @@ record NotificationSelector(Set<String> types) {
         return event.details().containsKey("over") ? Optional.of("awaJobRecovered") : Optional.empty();
     }
 
-    /** Selects only packages that run on another node than before, or may need attention. All other steps are in the event table. */
+    /**
+     * Selects a notification only if a node was fenced, or if the package has moved to another node or may need
+     * attention. Other package events appear only in the event table.
+     */
     private static Optional<String> ofPackage(Event event) {
         if (event.details().containsKey("fenced")) {
             return Optional.of("awaNodeFenced");
@@ -94,7 +100,7 @@ record NotificationSelector(Set<String> types) {
         return event.details().containsKey("before") ? Optional.of("awaPackageMoved") : Optional.empty();
     }
 
-    /** Selects changes of state and first failures, unless a known cause explains them. */
+    /** Selects the given notification for a state change or an initial failure, unless the event has a known cause. */
     private static Optional<String> ofService(Event event, String notice) {
         return event.details().containsKey("code")
                         && (event.details().containsKey("previous_code") || event.severity() != Severity.INFO)

@@ -19,7 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.snmp4j.PDU;
 
-/** Sends notifications to receivers. The node decides which events this instance sends, so that each is reported once in the whole cluster. */
+/**
+ * Sends notifications to receivers. The node's alert delivery decides which events this notifier sends, so that each
+ * event is reported once in the whole cluster.
+ */
 public final class Notifier implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
@@ -37,9 +40,9 @@ public final class Notifier implements AutoCloseable {
     }
 
     /**
-     * The source of the content of notifications.
+     * The source of the notification content.
      *
-     * @param mib the objects
+     * @param mib the MIB objects
      * @param views supplies their values
      */
     public record Source(AwaMib mib, Supplier<View> views) {}
@@ -48,8 +51,8 @@ public final class Notifier implements AutoCloseable {
      * The sender of notifications.
      *
      * @param host the local address of the agent
-     * @param identity the identity of the agent
-     * @param users the users as whom notifications are sent
+     * @param identity the engine identity of the agent
+     * @param users the SNMPv3 users whose credentials are used for notifications
      */
     public record Sender(String host, EngineIdentity identity, List<User> users) {
 
@@ -59,7 +62,9 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
-    /** Opens a notifier, with one thread for each receiver, and those that receive responses. */
+    /**
+     * Opens a notifier. It uses one sending thread for each receiver, and additional threads that receive responses.
+     */
     public static Notifier open(ExtensionContext context, Source source, Sender sender, List<Receiver> receivers) {
         String node = context.awa().status().viewer();
         Function<String, ThreadFactory> threads = name -> work -> context.thread("awa-snmp-" + name + "-" + node, work);
@@ -82,7 +87,7 @@ public final class Notifier implements AutoCloseable {
                         .toList());
     }
 
-    /** Returns the types for which there are notifications, for example {@code awa.node.status}, by name. */
+    /** Returns the sorted names of the event types that have notifications, for example {@code awa.node.status}. */
     public static List<String> types() {
         return Stream.concat(NotificationSelector.SPECIFIC_TYPES.stream(), Stream.of(NotificationSelector.ALERTS))
                 .sorted()

@@ -8,13 +8,13 @@ import java.util.Set;
 /**
  * A receiver of notifications.
  *
- * @param name the name in the settings
- * @param host the host on which it listens
- * @param port its UDP port
- * @param user the SNMPv3 user as whom notifications are sent; empty for SNMPv2c
+ * @param name the receiver's name in the settings
+ * @param host the host on which the receiver listens
+ * @param port the receiver's UDP port
+ * @param user the SNMPv3 user whose credentials are used; empty for SNMPv2c
  * @param community the community of SNMPv2c notifications
- * @param inform whether it confirms each notification, which is repeated until then
- * @param types the types of events to send, for example {@code awa.node.status}; empty for all
+ * @param inform true to send informs, which are repeated until the receiver confirms them; false to send traps
+ * @param types the event types to send, for example {@code awa.node.status}; empty for all types
  */
 public record Receiver(
         String name,

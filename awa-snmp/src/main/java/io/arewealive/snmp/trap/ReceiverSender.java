@@ -29,8 +29,8 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 
 /**
- * Sends notifications to one receiver in order, on a thread of its own. Each is attempted three times. The receiver is then logged once, and again
- * when a notification succeeds.
+ * Sends notifications to one receiver, in order, on a dedicated thread. Each notification is attempted up to three
+ * times. If all attempts fail, a warning is logged once, and the recovery is logged when a notification next succeeds.
  */
 final class ReceiverSender implements EventReceiver, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReceiverSender.class);
@@ -46,12 +46,16 @@ final class ReceiverSender implements EventReceiver, AutoCloseable {
     private final BlockingQueue<Batch> queue = new ArrayBlockingQueue<>(MAX_PENDING);
     private final Thread thread;
     private volatile boolean closed;
-    private int pending; // including the batch that is being sent; guarded by this
+    private int pending; // batches, including the one being sent; guarded by this
     private volatile boolean isFailureLogged;
 
     private record Batch(List<Event> events, Consumer<Optional<String>> then) {}
 
-    /** @param content creates the notification of a name for an event */
+    /**
+     * Creates a sender, and starts its thread.
+     *
+     * @param content creates the PDU from a notification name and an event
+     */
     ReceiverSender(
             Receiver receiver,
             BiFunction<String, Event, PDU> content,
@@ -135,7 +139,7 @@ final class ReceiverSender implements EventReceiver, AutoCloseable {
             if (attempt == ATTEMPTS) {
                 failed(error.get());
             }
-            TimeUnit.NANOSECONDS.sleep(nextNanos - System.nanoTime()); // if the attempt failed early
+            TimeUnit.NANOSECONDS.sleep(nextNanos - System.nanoTime()); // keep the interval if the attempt failed early
         }
         return error;
     }
@@ -162,7 +166,7 @@ final class ReceiverSender implements EventReceiver, AutoCloseable {
     /**
      * Sends a notification once.
      *
-     * @return why it failed; empty if a trap was sent, or an inform was confirmed
+     * @return the reason for the failure; empty if a trap was sent or an inform was confirmed
      */
     private Optional<DeliveryError> sendOnce(PDU notification, long waitMillis) {
         try {
@@ -208,7 +212,10 @@ final class ReceiverSender implements EventReceiver, AutoCloseable {
         return new OctetString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sends what is pending until this time, unless the receiver is known to fail. */
+    /**
+     * Waits until all pending batches are sent or the deadline has passed. Does not wait if the receiver is known to be
+     * failing.
+     */
     synchronized void drain(long endNanos) {
         try {
             while (pending > 0 && !isFailureLogged && endNanos - System.nanoTime() > 0) {

@@ -12,12 +12,12 @@ import org.snmp4j.smi.Variable;
 import org.snmp4j.smi.VariableBinding;
 
 /**
- * Scalar objects. Each has exactly one instance, 0.
+ * A group of scalar objects. Each scalar has exactly one instance, 0.
  *
- * @param base the prefix before the number of an object
- * @param leaves the objects
- * @param source returns the object that the values are read from
- * @param <T> the type of that object
+ * @param base the OID prefix, to which an object's number is appended
+ * @param leaves the scalars
+ * @param source returns the Java object that the values are read from
+ * @param <T> the type of that Java object
  */
 public record Scalars<T>(OID base, List<Leaf<T>> leaves, Function<View, T> source) implements Branch {
 

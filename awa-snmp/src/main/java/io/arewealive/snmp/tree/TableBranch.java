@@ -12,9 +12,9 @@ import org.snmp4j.smi.Variable;
 import org.snmp4j.smi.VariableBinding;
 
 /**
- * The columns of a table whose rows have a single index. A walk returns one column after the other.
+ * The columns of a table whose rows have a single index. A walk returns the cells column by column.
  *
- * @param base the identifier of the table's entry
+ * @param base the OID of the table's entry
  * @param table the table
  * @param <R> the type of a row
  */
@@ -62,7 +62,7 @@ public record TableBranch<R>(OID base, Table<R> table) implements Branch {
         return Optional.empty();
     }
 
-    /** Returns the first cell with a value, starting at this position in this column. */
+    /** Returns the first cell that has a value, searching in walk order from the given column and row position. */
     private Optional<VariableBinding> findFrom(View view, int column, int place) {
         Rows<R> rows = rows(view);
         List<Leaf<R>> columns = table.columns();

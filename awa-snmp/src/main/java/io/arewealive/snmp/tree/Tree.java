@@ -10,7 +10,7 @@ import org.snmp4j.smi.OID;
 import org.snmp4j.smi.Variable;
 import org.snmp4j.smi.VariableBinding;
 
-/** All objects of an agent, ordered by their identifiers. Immutable. */
+/** All MIB objects of an agent, ordered by OID. Immutable. */
 public final class Tree {
 
     private final List<Branch> branches;
@@ -19,7 +19,7 @@ public final class Tree {
         this.branches = branches;
     }
 
-    /** Creates a tree. No branch may begin within another one. */
+    /** Creates a tree. Branches must not be nested in one another. */
     public static Tree of(List<Scalars<?>> scalars, List<TableBranch<?>> tables) {
         List<Branch> all = new ArrayList<>(scalars);
         all.addAll(tables);
@@ -27,7 +27,10 @@ public final class Tree {
         return new Tree(List.copyOf(all));
     }
 
-    /** Returns the value of exactly this instance, or the SNMPv2 exception value that states what is missing. */
+    /**
+     * Returns the value of exactly this instance, or {@code noSuchObject} or {@code noSuchInstance} if it does not
+     * exist.
+     */
     public Variable get(View view, OID oid) {
         for (Branch branch : branches) {
             if (oid.startsWith(branch.base())) {
@@ -37,7 +40,7 @@ public final class Tree {
         return Null.noSuchObject;
     }
 
-    /** Returns the first instance after this identifier; empty after the last object. */
+    /** Returns the first instance that follows the given OID, or empty at the end of the MIB. */
     public Optional<VariableBinding> next(View view, OID after) {
         for (Branch branch : branches) {
             boolean behind = after.compareTo(branch.base()) > 0 && !after.startsWith(branch.base());

@@ -1,4 +1,4 @@
-/** Finds the values of one view by object identifier, for GET and GETNEXT. Pure functions. */
+/** Looks up the values of one view by OID, for GET and GETNEXT. The code has no side effects. */
 @NullMarked
 package io.arewealive.snmp.tree;
 
