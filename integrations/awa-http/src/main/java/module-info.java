@@ -1,5 +1,5 @@
 /** The status page, health checks and metrics of a node. */
-@SuppressWarnings("requires-automatic") // HttpCore declares only its module name
+@SuppressWarnings("requires-automatic") // HttpCore is an automatic module
 module io.arewealive.http {
     requires transitive io.arewealive.api;
     requires jakarta.json;

@@ -48,9 +48,12 @@ final class Endpoints implements StatusHandler {
         return json.createObjectBuilder(StatusDocument.of(awa.status())).build() + "\n";
     }
 
-    /** The age is a header, so that the page itself, and its entity tag, change only with the cluster. */
+    /**
+     * Returns the status page. The status age is sent in a header, so that the page and its ETag change only when the
+     * cluster does.
+     */
     private Response page(Request request) {
-        LocalState state = awa.localState(); // read first: the status is then at most this old
+        LocalState state = awa.localState(); // read first, so that the status is at most as old as reported
         ClusterStatus status = awa.status();
         StatusPage.Rendered rendered = page.render(status, state);
         boolean isKnown = request.header("If-None-Match")

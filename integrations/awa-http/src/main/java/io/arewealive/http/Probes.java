@@ -9,7 +9,10 @@ import io.arewealive.status.Section;
 import java.util.Optional;
 import java.util.Set;
 
-/** The health checks for load balancers and Kubernetes: 200 or 503, and one line with the reason. None of them waits for anything. */
+/**
+ * The health checks for load balancers and Kubernetes. Each check responds with status 200 or 503 and a one-line
+ * reason, and never blocks.
+ */
 record Probes(Awa awa) {
 
     private static final String HEALTH = "/health";
@@ -51,7 +54,10 @@ record Probes(Awa awa) {
                         : "the main loop has not run for " + state.statusAge().toSeconds() + " s");
     }
 
-    /** A misspelled parameter is refused, because ignoring it would keep an instance in service that was meant to be taken out. */
+    /**
+     * Answers the readiness check. An unknown parameter is rejected, because ignoring a misspelled parameter could keep
+     * an instance in service that should be taken out.
+     */
     private Response readiness(Request request) {
         if (!request.parameters().stream()
                 .allMatch(parameter -> parameter.isEmpty() || NEEDS_QUORUM.contains(parameter))) {
@@ -79,7 +85,10 @@ record Probes(Awa awa) {
         return needsQuorum && !status.quorum() ? Optional.of("no quorum") : Optional.empty();
     }
 
-    /** Maintenance of the whole cluster does not count: it would take every instance out of service at once. */
+    /**
+     * Returns true if this node has its own maintenance window. Cluster-wide maintenance does not count, because it
+     * would take every instance out of service at once.
+     */
     private static boolean isInOwnMaintenance(ClusterStatus status) {
         return status.nodes().stream()
                 .filter(node -> node.id().equals(status.viewerId()))
@@ -96,7 +105,10 @@ record Probes(Awa awa) {
         }
     }
 
-    /** The status alone is not sufficient: after a pause, it still names this node although another one has taken over. */
+    /**
+     * Answers whether the package runs on this node. The package's leadership is checked as well as the status, because
+     * after a process pause the status still names this node although another node has taken over.
+     */
     private Response runningPackage(String name) {
         ClusterStatus status = awa.status();
         boolean runsHere = status.sections().of(Section.PACKAGES).stream()

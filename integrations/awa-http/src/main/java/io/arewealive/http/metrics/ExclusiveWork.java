@@ -4,12 +4,15 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 
-/** Tells whether a status can be trusted about leaderships and packages. */
+/** Determines whether the leadership and package information in a status can be trusted. */
 public final class ExclusiveWork {
 
     private ExclusiveWork() {}
 
-    /** Returns true if the reporting node knows where exclusive work runs, because its records are being updated. */
+    /**
+     * Returns true if the reporting node knows where leaderships and packages run. This requires up-to-date records:
+     * the node has a quorum, writes are not stalled, and its log is writable.
+     */
     public static boolean isKnown(ClusterStatus status) {
         return status.quorum() && status.problems().stream().noneMatch(problem -> blocksUpdates(problem, status));
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/** Builds a response in the text format 0.0.4 of Prometheus. Unknown values are omitted. Not thread-safe. */
+/** Builds a response in the Prometheus text format 0.0.4. Unknown values are omitted. Not thread-safe. */
 final class Exposition {
 
     private final StringBuilder text = new StringBuilder();
@@ -13,7 +13,7 @@ final class Exposition {
     private String family = "";
     private String pendingHeader = "";
 
-    /** Every sample has the name of the cluster and of the reporting node as labels. */
+    /** Creates an empty response. Every sample is labeled with the cluster name and the name of the reporting node. */
     Exposition(String cluster, String viewer) {
         var labels = new StringBuilder();
         label(labels, "cluster", cluster);
@@ -36,7 +36,11 @@ final class Exposition {
         return this;
     }
 
-    /** @param labels names and values in turn */
+    /**
+     * Adds a sample to the current metric family.
+     *
+     * @param labels alternating label names and values
+     */
     void sample(long value, String... labels) {
         line(labels).append(value).append('\n');
     }

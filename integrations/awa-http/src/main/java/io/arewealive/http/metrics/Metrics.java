@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
-/** The metrics of the cluster as one node observes it. They come from its published status, so they need no quorum. */
+/**
+ * The cluster metrics as seen by one node. They are read from the node's published status, so they are available
+ * without a quorum.
+ */
 public final class Metrics {
 
     /** The media type of the metrics. */
@@ -94,7 +97,7 @@ public final class Metrics {
             out.gauge("awa_disk_size_bytes", "Size of the file system of the data directory.")
                     .sample(size);
         } catch (IOException e) {
-            // Unknown values are omitted; the status reports a disk that fails.
+            // Omit the disk metrics. The status already reports a failing disk.
         }
     }
 }

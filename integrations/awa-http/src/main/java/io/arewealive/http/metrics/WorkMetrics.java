@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The metrics of leaderships, jobs, packages, services and checks. The label of their names is not {@code job}, which Prometheus sets. */
+/**
+ * The metrics of leaderships, jobs, packages, services and checks. Names go in the label {@code name}, even for jobs,
+ * because Prometheus sets the label {@code job} itself.
+ */
 final class WorkMetrics {
 
     private static final String NAME = "name";

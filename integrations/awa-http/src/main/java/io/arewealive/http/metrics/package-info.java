@@ -1,4 +1,4 @@
-/** Writes the metrics of a node in the text format of Prometheus. */
+/** Writes the metrics of a node in the Prometheus text format. */
 @NullMarked
 package io.arewealive.http.metrics;
 

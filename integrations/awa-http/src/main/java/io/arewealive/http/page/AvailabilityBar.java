@@ -9,12 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A bar of the availability of a node, with one cell for each half hour or day (UTC). The kinds of cells differ in height, too. */
+/**
+ * A bar that shows the availability of a node, with one cell for each half hour or day (UTC). Up, down and unknown
+ * cells differ in height as well as in color.
+ */
 enum AvailabilityBar {
     HOURS("24 hours", Duration.ofMinutes(30), 48),
     DAYS("90 days", Duration.ofDays(1), 90);
 
-    /** A cell is unknown if more than this part of it is. Each election leaves a short time unobserved. */
+    /**
+     * A cell is shown as unknown only if more than 1/20 of its time was unobserved, because every election leaves a
+     * short unobserved gap.
+     */
     private static final int UNKNOWN_FRACTION = 20;
 
     private final String label;
@@ -37,7 +43,7 @@ enum AvailabilityBar {
         return cellLength.multipliedBy(cellCount);
     }
 
-    /** Returns the start of the first cell; the last one contains the present. */
+    /** Returns the start time of the first cell, chosen so that the last cell contains {@code now}. */
     Instant start(Instant now) {
         long seconds = cellLength.toSeconds();
         return Instant.ofEpochSecond((Math.floorDiv(now.getEpochSecond(), seconds) + 1) * seconds)
@@ -93,13 +99,13 @@ enum AvailabilityBar {
                 .add(new Element("span").text(label))
                 .add(bar)
                 .add(new Element("b").text(percent(node)));
-        if (node.unknown().toSeconds() > 0) { // the percentage leaves this time out
+        if (node.unknown().toSeconds() > 0) { // the percentage excludes this time
             line.add(Cards.soft("excludes " + Times.length(node.unknown()) + " unobserved"));
         }
         return line;
     }
 
-    /** Draws adjacent cells as one rectangle, which keeps the page small. */
+    /** Draws all cells of one kind. Adjacent cells are merged into one rectangle, which keeps the page small. */
     private static void addPath(Element bar, List<Cell> cells, Cell kind, String cssClass, int height) {
         var path = new StringBuilder();
         int first = 0;
@@ -116,7 +122,7 @@ enum AvailabilityBar {
         }
     }
 
-    /** Rounds down, because 100 % would deny an outage. */
+    /** Formats the availability as a percentage. Rounds down, so that a short outage is not displayed as 100 %. */
     private static String percent(NodeHistory node) {
         if (node.availability().isEmpty()) {
             return "unknown";

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** The parts that the sections of the page have in common. */
+/** Building blocks that the sections of the page share. */
 final class Cards {
 
     private static final int VISIBLE_ROWS = 8;
@@ -15,7 +15,7 @@ final class Cards {
     /** A row of a table. Rows with a worse tone come first. */
     record Row(Tone tone, List<Element> cells) {}
 
-    /** Returns a section with a heading. The script replaces a section as a whole when it has changed. */
+    /** Returns a section with a heading. The page script replaces a whole section when its content changes. */
     static Element card(String id, String heading) {
         return new Element("section", "card").set("id", id).add(new Element("h2").text(heading));
     }
@@ -57,9 +57,10 @@ final class Cards {
     }
 
     /**
-     * Appends the first items, and the others in a part that the reader can expand.
+     * Appends the first {@code visible} items to the card, and puts the remaining items in a collapsed part that the
+     * reader can expand.
      *
-     * @param more describes the others, after their number
+     * @param more the text that follows the item count in the label of the collapsed part
      */
     static Element addFolded(
             Element card, List<Element> items, int visible, String more, Function<List<Element>, Element> container) {

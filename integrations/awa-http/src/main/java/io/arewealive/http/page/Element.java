@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 /** Builds an HTML element. All texts and attribute values are escaped; there is no way to add markup from a string. Not thread-safe. */
 final class Element {
 
-    /** These characters would reverse the text that follows them. */
+    /**
+     * The Unicode bidirectional control characters. They are replaced with spaces, because they could reverse the text
+     * that follows.
+     */
     private static final Pattern DIRECTION_CONTROLS = Pattern.compile("[\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
     private final String tag;
@@ -32,7 +35,7 @@ final class Element {
         return this;
     }
 
-    /** Appends a child in its current state. */
+    /** Appends a child element. Later changes to the child have no effect on this element. */
     Element add(Element child) {
         child.writeTo(content);
         return this;

@@ -18,19 +18,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The cluster events that the page needs: the latest ones, and those that determine the availability of nodes. Each update reads the new
- * events and one batch of older ones, so a long history never delays the page. Not thread-safe.
+ * Caches the cluster events that the page needs: the latest events, and the events that determine node availability.
+ * Each update reads the new events and at most one batch of older events, so a long history never delays the page. Not
+ * thread-safe.
  */
 final class EventCache {
 
     static final int LATEST = 8;
 
-    /** If there are more, the history begins later. */
+    /** The maximum number of cached availability events. If there are more, the displayed history starts later. */
     static final int MAX_FOR_AVAILABILITY = 10_000;
 
     static final int BATCH = 2_000;
 
-    /** A read without a result may have waited for the database. */
+    /**
+     * The delay after a read of older events has returned nothing. Such a read may have waited for the database, so it
+     * is not repeated at once.
+     */
     static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private static final Set<EventType> FOR_AVAILABILITY =
@@ -44,13 +48,17 @@ final class EventCache {
     private long newestNumber;
     private Optional<Instant> lastEmptyRead = Optional.empty();
 
-    /** @param period how far the history goes back */
+    /**
+     * Creates an empty cache.
+     *
+     * @param period how far back the history reaches
+     */
     EventCache(Events stored, Duration period) {
         this.stored = stored;
         this.period = period;
     }
 
-    /** Reads further events, and returns whether there were any. */
+    /** Reads new events and, if needed, one batch of older events. Returns true if there were any. */
     boolean update(Instant now) {
         long last = stored.last(EventStream.CLUSTER);
         boolean changed = last != newestNumber;
@@ -64,7 +72,10 @@ final class EventCache {
         return (needsOlder(now) && readOlder(now)) || changed;
     }
 
-    /** Returns false if the new events do not continue the cached ones. */
+    /**
+     * Appends the new events to the cache. Returns false without reading if they do not continue the cached events or
+     * exceed one batch.
+     */
     private boolean readNewer(long last) {
         if (oldest.isEmpty() || last < newestNumber || last - newestNumber > BATCH) {
             return false;
@@ -88,7 +99,10 @@ final class EventCache {
         return true;
     }
 
-    /** Includes the alerts of jobs, which tell since when a job has been failing. */
+    /**
+     * Returns true if the event is kept for the availability history. This includes job alerts, which show how long a
+     * job has been failing.
+     */
     private static boolean isForAvailability(Event event) {
         return FOR_AVAILABILITY.contains(event.type()) || isJobAlert(event);
     }
@@ -97,7 +111,7 @@ final class EventCache {
         return event.details().containsKey("job") && event.details().containsKey("alert");
     }
 
-    /** Returns when the open alert of each job was raised, by the subject of its problem. */
+    /** Returns the time at which each open job alert was raised, keyed by the subject of the alert's problem. */
     Map<String, Instant> jobAlerts() {
         Map<String, Instant> raised = new HashMap<>();
         for (Event event : forAvailability) {
@@ -113,7 +127,7 @@ final class EventCache {
         return Map.copyOf(raised);
     }
 
-    /** Returns whether an alert only repeats an earlier cluster event. */
+    /** Returns true if the event is an alert that only repeats an earlier cluster event. */
     private static boolean isRepetition(Event event) {
         return AlertDetails.of(event)
                 .flatMap(AlertDetails::announcedBy)
@@ -139,7 +153,7 @@ final class EventCache {
         long before = oldestNumber();
         long after = Math.max(0, before - 1 - BATCH);
         List<Event> batch = stored.since(EventStream.CLUSTER, after, (int) (before - 1 - after)).stream()
-                .dropWhile(event -> event.type() == EventType.RESYNC) // stands for events that a later read may find
+                .dropWhile(event -> event.type() == EventType.RESYNC) // marks a gap that a later read may fill
                 .filter(event -> event.number() < before)
                 .toList();
         for (int i = batch.size() - 1; i >= 0 && forAvailability.size() < MAX_FOR_AVAILABILITY; i--) {
@@ -161,7 +175,10 @@ final class EventCache {
         return List.copyOf(latest);
     }
 
-    /** Returns the events for the availability in ascending order. The first one, of any type, marks the start of the known history. */
+    /**
+     * Returns the availability events in ascending order. The first event may be of any type, and marks the start of
+     * the known history.
+     */
     List<Event> forAvailability() {
         List<Event> all = new ArrayList<>();
         oldest.filter(event -> !isForAvailability(event)).ifPresent(all::add);

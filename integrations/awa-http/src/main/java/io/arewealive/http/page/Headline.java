@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The most important statement about the cluster, in a few words. Its tone is that of the exit code of {@code awa status}. */
+/**
+ * The most important statement about the cluster, in a few words. The tone normally corresponds to the exit code of
+ * {@code awa status}.
+ */
 record Headline(Tone tone, String text, Optional<Instant> since) {
 
     private static final Pattern END_OF_CLAUSE = Pattern.compile("[:;,] | \\(");

@@ -39,7 +39,10 @@ record NodeTiles(ClusterStatus status, Past past) {
         return new Element("span", cssClass).text(word);
     }
 
-    /** Returns the nodes that are not online first, then those that failed last, then the voters. */
+    /**
+     * Returns the nodes in display order: first the nodes that are not online or are in maintenance, then the Raft
+     * leader, then the other nodes by most recent outage, and then by role with voters first.
+     */
     private List<NodeStatus> byUrgency() {
         return status.nodes().stream()
                 .sorted(Comparator.comparing(NodeTiles::tone)

@@ -25,7 +25,7 @@ final class Overview {
                 .filter(problem -> problem.severity() != Severity.INFO)
                 .count();
         if (problems > 1) {
-            long notices = status.problems().size() - problems; // they are in the same list
+            long notices = status.problems().size() - problems; // notices share the list with problems
             about.text(" · " + problems + " problems"
                     + (notices == 0 ? "" : " and " + notices + (notices == 1 ? " notice" : " notices")));
         }

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the page shows of the past.
+ * The historical data that the page shows.
  *
  * @param events the latest events, the newest first
  * @param nodes the availability of each node
- * @param quorumLost when the reporting node lost its quorum; empty if it has one, or if the time is unknown
- * @param jobAlerts when the open alert of each job was raised, by the subject of its problem
+ * @param quorumLost when the reporting node lost its quorum; empty if it has a quorum, or if the time is unknown
+ * @param jobAlerts when each open job alert was raised, keyed by the subject of the alert's problem
  */
 record Past(
         List<Event> events,
@@ -28,8 +28,8 @@ record Past(
     /**
      * The availability of one node.
      *
-     * @param bars complete elements, which are not changed any more
-     * @param laterGap the last period after the last outage in which nothing was observed, and which may hide another outage
+     * @param bars the rendered availability bars, which must not be modified
+     * @param laterGap the latest unobserved period since the last outage; it may hide another outage
      */
     record NodeAvailability(List<Element> bars, Optional<Outage> lastOutage, Optional<Span> laterGap) {}
 

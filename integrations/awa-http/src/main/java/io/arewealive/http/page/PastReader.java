@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
-/** Derives the {@link Past} from the events of a node, and keeps it while nothing happens. Thread-safe. */
+/**
+ * Derives the {@link Past} from the events of a node, and caches the result for up to 10 seconds while there are no new
+ * events. Thread-safe.
+ */
 final class PastReader {
 
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
@@ -44,7 +47,10 @@ final class PastReader {
         return past;
     }
 
-    /** Returns the past up to this status. While another thread reads events, returns the previous result instead of waiting. */
+    /**
+     * Returns the history up to the time of this status. If another thread is reading events, returns the previous
+     * result instead of waiting.
+     */
     Past read(ClusterStatus status) {
         if (lock.tryLock()) {
             try {
@@ -63,7 +69,10 @@ final class PastReader {
         return past;
     }
 
-    /** Without a quorum there are no cluster events, so the node's own observations follow the last one. */
+    /**
+     * Builds the history from the cached events. Without a quorum no cluster events are published, so the node's local
+     * events continue the list after the last cluster event.
+     */
     private Past derive(ClusterStatus status, long localNumber) {
         List<Event> agreed = cache.latest();
         Instant lastAgreed =

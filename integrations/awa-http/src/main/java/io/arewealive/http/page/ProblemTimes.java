@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds since when a problem exists: since its subject entered its current state. */
+/** Estimates when a problem began, usually as the time at which the problem's subject entered its current state. */
 final class ProblemTimes {
 
     private final Map<String, Instant> bySubject = new HashMap<>();
@@ -22,7 +22,7 @@ final class ProblemTimes {
         status.nodes().stream()
                 .filter(node -> node.state() != NodeState.ONLINE)
                 .forEach(node -> bySubject.put(node.name(), node.since()));
-        bySubject.putAll(past.jobAlerts()); // the last run is only the latest of the failures
+        bySubject.putAll(past.jobAlerts()); // a job's last run shows only its latest failure, not the first
         var sections = status.sections();
         sections.of(Section.PACKAGES)
                 .forEach(each ->
@@ -36,7 +36,7 @@ final class ProblemTimes {
                 .forEach(each -> bySubject.put(SubjectKind.ACTION.of(Long.toString(each.id())), each.since()));
     }
 
-    /** Returns the time; empty if the status does not contain it. */
+    /** Returns when the problem began, or empty if that is unknown. */
     Optional<Instant> since(Problem problem) {
         return problem.code() == ProblemCode.NO_QUORUM
                 ? quorumLost

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Renders the whole page, with its style sheet and script, as one document. The script fetches it again twice a second and replaces the
- * sections that have changed, so nothing is rendered in the browser. Thread-safe.
+ * Renders the whole page, including its style sheet and script, as one document. The script fetches the page again
+ * twice a second and replaces the changed sections, so all HTML is generated on the server. Thread-safe.
  */
 public final class StatusPage {
 
@@ -30,16 +30,16 @@ public final class StatusPage {
     private volatile Optional<Cached> cached = Optional.empty();
 
     /**
-     * The page.
+     * A rendered page.
      *
      * @param html the document
-     * @param tag its entity tag, with the quotes
+     * @param tag the ETag, including its quotes
      */
     public record Rendered(String html, String tag) {}
 
     private record Cached(ClusterStatus status, LocalState.Phase phase, boolean isStale, Rendered page) {}
 
-    /** Creates the page of the node that has these events. */
+    /** Creates the status page of a node, given the node's events. */
     public StatusPage(Events events) {
         this.pastReader = new PastReader(events);
     }
@@ -49,7 +49,7 @@ public final class StatusPage {
         return securityPolicy;
     }
 
-    /** Returns the page. It is rendered once for each status, however many browsers show it. */
+    /** Returns the page. The page is rendered once for each status, regardless of how many browsers show it. */
     public Rendered render(ClusterStatus status, LocalState state) {
         boolean isStale = state.statusAge().compareTo(LocalState.MAX_STATUS_AGE) >= 0;
         return cached.filter(last -> last.phase() == state.phase()
@@ -118,7 +118,10 @@ public final class StatusPage {
                 .add(new Element("a").set("href", "metrics").text("metrics"));
     }
 
-    /** Browsers normalize line ends before they compare the hash. */
+    /**
+     * Loads a text resource with LF line endings. Browsers normalize line endings before they check the
+     * Content-Security-Policy hash.
+     */
     private static String resource(String name) {
         try (InputStream in = Objects.requireNonNull(StatusPage.class.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), UTF_8).replace("\r\n", "\n");

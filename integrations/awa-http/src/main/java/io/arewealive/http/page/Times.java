@@ -7,7 +7,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Formats times. They are written in UTC; the script converts them to the reader's time zone and keeps their distance up to date. */
+/**
+ * Formats times. Times are rendered in UTC; the page script converts them to the reader's time zone and keeps relative
+ * times, such as "4 min ago", up to date.
+ */
 final class Times {
 
     private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
@@ -37,7 +40,7 @@ final class Times {
                 parent.text(message.substring(done, found.start())).add(at(time));
                 done = found.end();
             } catch (DateTimeException e) {
-                // It only looks like a timestamp, and remains text.
+                // The match is not a valid timestamp, so it remains plain text.
             }
         }
         return parent.text(message.substring(done));

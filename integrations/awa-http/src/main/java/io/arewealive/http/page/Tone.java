@@ -3,7 +3,10 @@ package io.arewealive.http.page;
 import io.arewealive.show.Words;
 import io.arewealive.status.Severity;
 
-/** How good a state is. Each tone has a color and a symbol, and is always shown with a word, so that no meaning depends on color. */
+/**
+ * The visual rating of a state, from worst to best. Each tone has a color and a symbol, and is always shown with a
+ * word, so that no meaning depends on color alone.
+ */
 enum Tone {
     BAD("✕"),
     WARN("▲"),
@@ -32,7 +35,9 @@ enum Tone {
         return Words.of(this);
     }
 
-    /** Returns the word in this tone. The style sheet adds the symbol, which screen readers skip. */
+    /**
+     * Returns an element that shows the word in this tone. The style sheet adds the symbol, which screen readers skip.
+     */
     Element mark(String word) {
         return new Element("span", "mark " + cssClass()).text(word);
     }

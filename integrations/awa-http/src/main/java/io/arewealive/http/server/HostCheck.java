@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Refuses requests for foreign host names on loopback, where no password is needed. Otherwise a website could point its own name at
- * 127.0.0.1 and read the status through the browser of a visitor (DNS rebinding).
+ * Rejects requests with an unknown {@code Host} header when the server listens on loopback, where no password is
+ * required. Otherwise a website could point its own name at 127.0.0.1 and read the status through a visitor's browser
+ * (DNS rebinding).
  *
  * @param hosts the permitted names besides {@code localhost} and IP addresses
  */

@@ -5,12 +5,19 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultHttpRequestParserFactory;
 import org.apache.hc.core5.util.VersionInfo;
 
-/** Checks the Apache HttpCore on the class path, whose version the application determines. It tries the newest feature that the port needs. */
+/**
+ * Checks the Apache HttpCore version on the class path, which is chosen by the application. The check tries the newest
+ * HttpCore feature that the web server needs.
+ */
 final class HttpCoreVersion {
 
     private HttpCoreVersion() {}
 
-    /** @throws StartException if requests could not be served with this version */
+    /**
+     * Checks that the web server can run with the HttpCore version on the class path.
+     *
+     * @throws StartException if HttpCore is missing or too old
+     */
     static void require() {
         try {
             var unused = new DefaultHttpRequestParserFactory(Http1Config.DEFAULT);

@@ -6,7 +6,7 @@ import io.arewealive.spi.NodeExtension;
 /** Runs the built-in web server for the status page, health checks and metrics, if {@code awa.http.port} is set. */
 public final class HttpExtension implements NodeExtension {
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Called by {@link java.util.ServiceLoader}. */
     public HttpExtension() {}
 
     @Override
@@ -14,13 +14,20 @@ public final class HttpExtension implements NodeExtension {
         return "http";
     }
 
-    /** Returns true: load balancers must see that the node is stopping, and send requests to its packages until these have moved. */
+    /**
+     * Returns true, because load balancers must see that the node is stopping, and must keep sending requests to the
+     * node's packages until the packages have moved.
+     */
     @Override
     public boolean staysOpenWhileStopping() {
         return true;
     }
 
-    /** @throws io.arewealive.StartException if the port cannot be opened */
+    /**
+     * Starts the web server if {@code awa.http.port} is set.
+     *
+     * @throws io.arewealive.StartException if the port cannot be opened
+     */
     @Override
     public AutoCloseable open(ExtensionContext context) {
         if (context.setting("awa.http.port").isEmpty()) {

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the web server from the settings: plain on loopback, and otherwise with TLS and passwords. */
+/**
+ * Creates the web server from the settings. The server uses plain HTTP on a loopback address, and TLS with passwords on
+ * any other address.
+ */
 final class HttpPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
@@ -116,7 +119,11 @@ final class HttpPort {
         }
     }
 
-    /** The C library may translate the message. Where any port of the address can be bound, an unprivileged one fails only if it is in use. */
+    /**
+     * Returns true if the bind failed because the port is in use. The C library may translate the error message, so
+     * this method also tries to bind a free port on the same address. If that succeeds, an unprivileged port can only
+     * have failed because it is in use.
+     */
     private boolean isInUse(String message) {
         if (message.contains("in use")) {
             return true;

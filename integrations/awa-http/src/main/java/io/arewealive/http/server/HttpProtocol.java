@@ -33,7 +33,7 @@ import org.apache.hc.core5.http.protocol.ResponseDate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Speaks HTTP/1.0 and 1.1 on a connection, with Apache HttpCore. Thread-safe. */
+/** Serves HTTP/1.0 and 1.1 on a connection, using Apache HttpCore. Thread-safe. */
 final class HttpProtocol {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpProtocol.class);
@@ -60,9 +60,9 @@ final class HttpProtocol {
     }
 
     /**
-     * Serves requests until the client or the protocol ends the connection.
+     * Serves requests until the connection is closed, either by the client or as HTTP requires.
      *
-     * @param afterResponse called when a response has been written
+     * @param afterResponse called after each response has been written
      */
     void serve(Socket accepted, Runnable afterResponse) throws IOException, HttpException {
         accepted.setTcpNoDelay(true);
@@ -75,7 +75,10 @@ final class HttpProtocol {
         }
     }
 
-    /** The default parser ignores the limit on the number of headers. */
+    /**
+     * Creates a connection with an explicit request parser, because the default parser ignores the limit on the number
+     * of headers.
+     */
     private static DefaultBHttpServerConnection newConnection() {
         return new DefaultBHttpServerConnection(
                 "http", LIMITS, null, null, null, null, new DefaultHttpRequestParserFactory(LIMITS), null);

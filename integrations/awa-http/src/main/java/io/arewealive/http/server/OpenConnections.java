@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Enforces the {@link ConnectionLimits}. A new connection is never refused: it replaces the one that has gone longest without a response,
- * among those of the address with the most connections. So slow clients displace only themselves. Thread-safe.
+ * Enforces the {@link ConnectionLimits}. A new connection is never refused. At the connection limit, it evicts a
+ * connection from the client address that has the most connections, choosing the connection that has gone longest
+ * without a response. Slow clients therefore evict only their own connections. Thread-safe.
  */
 final class OpenConnections {
 
     private final ConnectionLimits limits;
 
-    /** When the current request of each connection began, the oldest first. */
+    /** The start time of each connection's current request, oldest first. */
     private final Map<Socket, Long> sinceNanos = new LinkedHashMap<>();
 
     OpenConnections(ConnectionLimits limits) {
@@ -41,7 +42,7 @@ final class OpenConnections {
                 .orElseThrow();
     }
 
-    /** Grants the time for another request. */
+    /** Restarts the request time limit of a connection after a response. */
     synchronized void responded(Socket socket) {
         if (sinceNanos.remove(socket) != null) {
             sinceNanos.put(socket, System.nanoTime());
@@ -49,9 +50,9 @@ final class OpenConnections {
     }
 
     /**
-     * Closes the connections whose time is up.
+     * Closes the connections that have exceeded the request time limit.
      *
-     * @return the milliseconds until that of the next one is up; 0 if no connection is open
+     * @return the milliseconds until the next connection expires; 0 if no connection is open
      */
     synchronized int closeExpired() {
         while (!sinceNanos.isEmpty()) {
@@ -67,13 +68,16 @@ final class OpenConnections {
         return 0;
     }
 
-    /** Closes the TCP socket, not the TLS socket above it, so this never waits for the client. It releases a thread that reads or writes. */
+    /**
+     * Closes a connection, which unblocks a thread that is reading or writing. Closes the TCP socket rather than the
+     * TLS socket on top of it, so this method never waits for the client.
+     */
     synchronized void close(Socket socket) {
         sinceNanos.remove(socket);
         try {
             socket.close();
         } catch (IOException e) {
-            // The descriptor is released nevertheless.
+            // The file descriptor is released even if close fails.
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Requires the name and password of a user, with HTTP Basic authentication. */
+/** Requires a user name and password, using HTTP Basic authentication. */
 final class PasswordCheck implements StatusHandler {
 
     private static final String SCHEME = "Basic ";
@@ -20,8 +20,10 @@ final class PasswordCheck implements StatusHandler {
     private final boolean publicProbes;
 
     /**
+     * Creates a handler that passes authenticated requests on to {@code next}.
+     *
      * @param passwords the password of each user
-     * @param publicProbes whether health checks need no password
+     * @param publicProbes whether health checks are allowed without a password
      */
     PasswordCheck(StatusHandler next, Map<String, String> passwords, boolean publicProbes) {
         this.next = next;

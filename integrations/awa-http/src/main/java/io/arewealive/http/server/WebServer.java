@@ -14,7 +14,10 @@ import org.apache.hc.core5.http.HttpException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections and serves each on a thread of its own. Without clients it has one thread, which sleeps. */
+/**
+ * Accepts connections, and serves each connection on its own thread. An idle server has only the acceptor thread, which
+ * is blocked.
+ */
 final class WebServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
@@ -30,7 +33,7 @@ final class WebServer implements AutoCloseable {
     /**
      * Starts serving.
      *
-     * @param threads creates a daemon thread from a name and its work
+     * @param threads creates a daemon thread from a name and a task
      */
     WebServer(
             ServerSocket listener,
@@ -52,7 +55,10 @@ final class WebServer implements AutoCloseable {
         acceptor.start();
     }
 
-    /** All threads are busy only until the one whose connection was just replaced has noticed that. */
+    /**
+     * Handles a rejected task by waiting for a free worker. The wait is short, because all workers are busy only until
+     * the worker of the just evicted connection notices that its socket is closed.
+     */
     private static void awaitFreeThread(Runnable task, ThreadPoolExecutor workers) {
         try {
             if (!workers.getQueue().offer(task, WAIT_SECONDS, TimeUnit.SECONDS)) {
@@ -70,10 +76,10 @@ final class WebServer implements AutoCloseable {
                 listener.setSoTimeout(connections.closeExpired());
                 dispatch(listener.accept());
             } catch (SocketTimeoutException e) {
-                // The time of a connection is up.
+                // A connection has reached its time limit; the next iteration closes it.
             } catch (IOException e) {
                 if (!listener.isClosed()) {
-                    throw new UncheckedIOException(e); // the node reports this, and restarts the thread
+                    throw new UncheckedIOException(e); // the node reports the failure and restarts this thread
                 }
             }
         }
@@ -92,7 +98,7 @@ final class WebServer implements AutoCloseable {
         try {
             protocol.serve(socket, () -> connections.responded(socket));
         } catch (IOException | HttpException e) {
-            // The client has gone, was too slow, or does not speak this protocol.
+            // The client has disconnected, was too slow, or does not speak this protocol.
         } catch (RuntimeException | Error e) {
             LOG.error("serving {} failed", socket.getRemoteSocketAddress(), e);
         } finally {
