@@ -12,7 +12,10 @@ import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/** Adapts a held lock to ShedLock, whose times may be shorter than the shortest lease. */
+/**
+ * Adapts a held {@link ClusterLock} to ShedLock. ShedLock durations may be shorter than AWA's minimum lease, which is
+ * then used instead.
+ */
 final class AwaLock extends AbstractSimpleLock {
 
     private final ClusterLock lock;
@@ -23,8 +26,9 @@ final class AwaLock extends AbstractSimpleLock {
     }
 
     /**
-     * Waits for the first join of the node, and returns the configuration with its times postponed by that wait. Returns empty if the lock was held
-     * in the meantime: without the wait, the caller would have skipped its task.
+     * Waits for the node's first join, and returns the configuration with its deadlines postponed by the time waited.
+     * Returns empty if the lock was held during the wait, because the caller would have skipped its task if it had not
+     * waited.
      */
     static Optional<LockConfiguration> afterFirstJoin(Failover failover, LockConfiguration configuration) {
         long startNanos = System.nanoTime();
@@ -40,7 +44,8 @@ final class AwaLock extends AbstractSimpleLock {
     }
 
     static Duration leaseTime(LockConfiguration configuration) {
-        // The configuration counts from its creation, and may have been waiting since.
+        // Subtract the whole seconds that have passed since the configuration was created, because lockAtMostFor counts
+        // from that time.
         Duration full = configuration.getLockAtMostFor();
         Duration elapsed = Duration.between(configuration.getLockAtMostUntil().minus(full), ClockProvider.now());
         Duration atMost = full.minusSeconds(Math.max(0, elapsed.toSeconds()));

@@ -4,14 +4,17 @@ import io.arewealive.failover.Failover;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Maps the names of ShedLock, which may contain any character, to names of locks. All instances must use the same mapping. */
+/** Maps ShedLock names, which may contain any character, to AWA lock names. All instances must use the same mapping. */
 final class LockNames {
 
     private static final int MAX_READABLE_LENGTH = 27;
 
     private LockNames() {}
 
-    /** Returns a valid name unchanged. Of any other name, it returns the beginning and a hash. */
+    /**
+     * Returns a valid lock name unchanged. Any other name is replaced by a sanitized prefix of the name, followed by a
+     * hash.
+     */
     static String of(String name) {
         if (Failover.isName(name)) {
             return name;

@@ -40,7 +40,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The candidacies and jobs of the annotated methods, from the moment the application is ready until it stops. Thread-safe. */
+/**
+ * Manages the leadership candidacies and jobs of the annotated methods, from the moment the application is ready until
+ * it stops. Thread-safe.
+ */
 final class ActiveTasks {
 
     private static final Log LOG = LogFactory.getLog("io.arewealive");
@@ -64,10 +67,10 @@ final class ActiveTasks {
     private final SkippedCalls skipped;
     private boolean isReplaced;
 
-    /** The calls of {@link LeaderOnly} methods, under the names of their leaderships. */
+    /** The running calls of {@link LeaderOnly} methods, counted by leadership name. */
     private final RunningCalls leaderCalls = new RunningCalls();
 
-    /** The balancing groups, by leadership. */
+    /** The balancing group of each leadership, by leadership name. */
     private final Map<String, String> groups = new ConcurrentHashMap<>();
 
     ActiveTasks(
@@ -86,7 +89,10 @@ final class ActiveTasks {
         TaskMethod.typesOf(beans).forEach(this::register);
     }
 
-    /** A lazy bean may turn out to have more tasks than its declared type. */
+    /**
+     * Registers the annotated methods of a singleton bean that is created late. The actual class of a lazy bean may
+     * have more annotated methods than its declared type.
+     */
     void created(String name, Object bean) {
         if (!ScopedProxyUtils.isScopedTarget(name)
                 && beans.containsBeanDefinition(name)
@@ -133,7 +139,10 @@ final class ActiveTasks {
                 .toList();
     }
 
-    /** As with {@code @Scheduled}, an application without a web server must not end while it has tasks. The node has only daemon threads. */
+    /**
+     * Starts a non-daemon thread that keeps the JVM alive until {@link #stop}. As with {@code @Scheduled}, an
+     * application without a web server must not exit while it has tasks, and the node has only daemon threads.
+     */
     private void keepProcessAlive() {
         var thread = new Thread(stopped::join, "awa-keep-alive");
         thread.setDaemon(false);
@@ -156,8 +165,11 @@ final class ActiveTasks {
     }
 
     /**
-     * Interrupts leader tasks, and begins no run. Calls of {@link LeaderOnly} methods keep their leaderships, so that no other instance begins the
-     * same work meanwhile; a leader task of the same name is interrupted after them. The result completes when all calls have ended.
+     * Begins the shutdown: interrupts the leader tasks, and prevents new job runs. A running call of a
+     * {@link LeaderOnly} method keeps its leadership, so that no other instance starts the same work in the meantime. A
+     * leader task that shares such a leadership is interrupted after those calls have returned.
+     *
+     * @return a future that completes when all calls have returned
      */
     CompletableFuture<?> stop() {
         stopped.complete(true);
@@ -166,14 +178,18 @@ final class ActiveTasks {
         CompletableFuture<?> ended = calls.close();
         List<String> inUse = leaderCalls.names();
         whileLeader.stream().filter(each -> !inUse.contains(each.name())).forEach(Leadership::close);
-        synchronized (leaderCalls) { // no call begins during the handover
+        synchronized (leaderCalls) { // no call may start during the handover
             var unused = leaderCalls.close().thenRun(this::handOver);
         }
         logWait(ended);
         return ended.thenRun(() -> endCandidacies(leaderOnly.values()));
     }
 
-    /** Spring's scheduler has stopped, so another instance must make the calls. The only candidate stays the leader for its finishing tasks. */
+    /**
+     * Withdraws this instance's candidacies, so that another instance makes the calls now that Spring's scheduler has
+     * stopped. If this instance is the only candidate for a {@link LeaderOnly} leadership, it stays the leader for the
+     * tasks that are still finishing.
+     */
     private void handOver() {
         endCandidacies(whileLeader);
         for (LeadershipStatus status : awa.status().leaderships()) {
@@ -190,13 +206,20 @@ final class ActiveTasks {
         }
     }
 
-    /** Leaves the candidacies to the tasks of a restarted context, which receive the same objects if a call has outlasted the stop. */
+    /**
+     * Called when a restarted context replaces this object. Withdraws the candidacies of the leader tasks, and prevents
+     * this object from closing any leadership later. If a call has outlasted the stop, its {@link Leadership} object is
+     * still open, and the new tasks receive the same object.
+     */
     synchronized void replace() {
         endCandidacies(whileLeader);
         isReplaced = true;
     }
 
-    /** After {@link #stop}, completes when no {@link LeaderOnly} method needs its leadership any more. */
+    /**
+     * Returns a future that completes when no {@link LeaderOnly} call needs its leadership any more. Call this method
+     * only after {@link #stop}.
+     */
     CompletableFuture<?> leaderCallsEnded() {
         return leaderCalls.close();
     }
@@ -242,7 +265,9 @@ final class ActiveTasks {
         Leadership leadership = leadership(name);
         Duration stopTimeout = phaseTimeout(environment);
         leadership.setStopTimeout(stopTimeout);
-        // The task is a reason for handovers, in which the next leader must not call a method beside this one.
+        // Delay a handover until the running @LeaderOnly calls of this leadership have returned, at most for the stop
+        // timeout. A leader task can cause a handover, and the next leader must not call such a method while a call is
+        // still running here.
         leadership.addListener((isLeader, token) -> {
             if (!isLeader) {
                 leaderCalls.awaitEnd(name, stopTimeout);
@@ -288,7 +313,10 @@ final class ActiveTasks {
         return all;
     }
 
-    /** The last tenth of the phase lets an interrupted run end while the beans still work. */
+    /**
+     * Returns how long a job run may continue at shutdown before it is interrupted: 90 % of Spring's shutdown phase.
+     * The remaining time lets an interrupted run finish while the beans still work.
+     */
     static Duration stopTimeout(ConfigurableEnvironment environment) {
         return limited(shutdownPhase(environment).multipliedBy(9).dividedBy(10));
     }

@@ -12,13 +12,19 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Adds health, endpoint and metrics if the application has their libraries. Spring Boot 3 and 4 have the health API in different packages. */
+/**
+ * Adds the health indicators, the Actuator endpoint and the metrics, if the required libraries are on the class path.
+ * There are two health configurations, because Spring Boot 3 and 4 have the health API in different packages.
+ */
 @Configuration(proxyBeanMethods = false)
 class ActuatorConfiguration {
 
     static final String HEALTH_ENABLED = "${management.health.awa.enabled:${management.health.defaults.enabled:true}}";
 
-    /** Off by default, because each indicator also counts for the health of the whole application. */
+    /**
+     * The condition for the {@code awaJoin} indicator. The indicator is off by default, because every indicator also
+     * affects the overall health of the application.
+     */
     static final String JOIN_ENABLED = "${management.health.awajoin.enabled:false}";
 
     @Configuration(proxyBeanMethods = false)
@@ -71,7 +77,9 @@ class ActuatorConfiguration {
         }
     }
 
-    /** Actuator itself decides whether the endpoint is exposed, and with which operations. */
+    /**
+     * Registers the endpoint bean. Actuator decides whether the endpoint is exposed, and which operations are allowed.
+     */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.Access")
     @Conditional(IfEnabled.class)

@@ -6,8 +6,8 @@ import org.springframework.aop.ClassFilter;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Selects the classes that declare or inherit a method with an annotation. Spring's own search, which resolves bridge methods and generic types, is
- * too slow to repeat for every bean at startup.
+ * Selects the classes that declare or inherit a method with the given annotation. This is a fast pre-filter: Spring's
+ * own search resolves bridge methods and generic types, and is too slow to run for every bean at startup.
  *
  * @param annotation an annotation that is allowed only on methods, so that it cannot be a meta-annotation
  */
@@ -18,7 +18,7 @@ record AnnotatedClasses(Class<? extends Annotation> annotation) implements Class
         try {
             return hasAnnotatedMethod(type);
         } catch (IllegalStateException | LinkageError e) {
-            return true; // a class is missing, so Spring's search has to decide
+            return true; // a referenced class is missing, so let Spring's search decide
         }
     }
 

@@ -44,7 +44,10 @@ final class AotRecorder implements ImportBeanDefinitionRegistrar {
                         .getBeanDefinition());
     }
 
-    /** An application can define a bean with the same name as one of the starter's beans. */
+    /**
+     * Returns true if the starter defined this bean. The bean name is not sufficient, because an application can define
+     * a bean with the same name as one of the starter's beans.
+     */
     private static boolean isOwn(BeanDefinition definition) {
         return String.valueOf(definition.getFactoryBeanName()).startsWith(AotRecorder.class.getPackageName() + ".");
     }

@@ -12,15 +12,16 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Compares the settings at startup with the settings of the Spring AOT build, which has fixed the set of beans. It removes the node and the status
- * page if they are turned off, and warns about every other difference. It never fails the startup.
+ * Compares the settings at startup with the settings of the Spring AOT build, which has fixed the set of beans. Removes
+ * the beans of the node and the status page if these features are now turned off, and warns about every other
+ * difference. Never fails the startup.
  */
 final class AotStartup implements BeanFactoryPostProcessor {
 
     private static final Log LOG = LogFactory.getLog("io.arewealive");
     private static final String SERVLET_BEAN = "awaStatusServlet";
 
-    /** The beans that have the condition {@link IfEnabled}, apart from the node. */
+    /** The beans that are conditional on {@link IfEnabled}, except for the node bean itself. */
     private static final List<String> BEANS_OF_NODE = List.of(
             "awaTaskLifecycle", "awaChildContexts", "awaShutdownWait", "awaEndpoint", "awaMetrics", SERVLET_BEAN);
 
@@ -28,6 +29,8 @@ final class AotStartup implements BeanFactoryPostProcessor {
     private final List<String> ownBeans;
 
     /**
+     * Creates the post-processor from the values that {@link AotRecorder} recorded.
+     *
      * @param switchedOn the property of each {@link BeanSwitch} that was on at build time
      * @param ownBeans the names of the beans that the starter defined at build time
      */
@@ -76,7 +79,10 @@ final class AotStartup implements BeanFactoryPostProcessor {
         return exists;
     }
 
-    /** The application was built with the node, so its beans may require one. Only these beans get a node, which does no work. */
+    /**
+     * Replaces the node bean with a lazy, idle node that is injected only into required dependencies. The application
+     * was built with the node enabled, so some of its beans may require a node.
+     */
     private void disableNode(DefaultListableBeanFactory beans, ConfigurableEnvironment environment) {
         if (!remove(AwaAutoConfiguration.NODE_BEAN, beans)) {
             return;

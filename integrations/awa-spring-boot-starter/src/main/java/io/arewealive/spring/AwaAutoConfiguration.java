@@ -46,13 +46,15 @@ public final class AwaAutoConfiguration {
             ConfigurableListableBeanFactory beans,
             ObjectProvider<DataSource> dataSources,
             ObjectProvider<AwaBuilderCustomizer> customizers) {
-        // Tasks may use a DataSource that the node does not. Spring closes dependent beans first.
+        // Make the node depend on every DataSource, so that Spring closes the node first. Tasks may use a DataSource
+        // that the node itself does not use.
         for (String dataSource : beans.getBeanNamesForType(DataSource.class, false, false)) {
             beans.registerDependentBean(dataSource, NODE_BEAN);
         }
         Awa node = new NodeStarter(environment, dataSources)
                 .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
-        // Only a close ends the work that was registered in code: nothing would register it again after a restart.
+        // Finish programmatically registered jobs and leader tasks only when the context is closed, not when it is
+        // stopped, because nothing would register them again after a restart.
         context.addApplicationListener(event -> {
             if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
                 shutdown.finish(

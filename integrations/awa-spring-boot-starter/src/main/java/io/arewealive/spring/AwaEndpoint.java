@@ -23,7 +23,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
-/** Shows the status and operates jobs below {@code /actuator/awa}. Everything is in the path, so that {@code kubectl} needs no request body. */
+/**
+ * The Actuator endpoint {@code /actuator/awa}, which shows the status and controls jobs. All arguments are path
+ * segments, so that {@code kubectl} needs no request body.
+ */
 @WebEndpoint(id = "awa", defaultAccess = Access.READ_ONLY)
 class AwaEndpoint {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -112,7 +115,10 @@ class AwaEndpoint {
         }
     }
 
-    /** Only 503 tells a client that it can safely repeat the request. */
+    /**
+     * Returns the HTTP status for a failed operation. Status 503 is used only if nothing was written, because it tells
+     * the client that a retry is safe.
+     */
     static int statusOfFailure(Outcome outcome) {
         if (outcome instanceof Outcome.NoQuorum || outcome instanceof Outcome.NoLeader) {
             return WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 
-/** Replaces the stack trace of a node that cannot start by the reason and the properties to change. */
+/** Replaces the stack trace of a failed node startup with the reason and the properties to change. */
 final class AwaFailureAnalyzer implements FailureAnalyzer {
 
     @Override

@@ -18,8 +18,9 @@ import java.util.function.ToLongFunction;
 /**
  * Publishes the status of the node as gauges.
  *
- * @param recent looks the node up late, because the {@code DataSource} of the node may itself depend on the registry
- * @param jobNames the names of the annotated jobs
+ * @param recent supplies the status; it looks the node up lazily, because the node's {@code DataSource} may itself
+ *     depend on the meter registry
+ * @param jobNames supplies the names of the annotated jobs
  */
 record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implements MeterBinder {
 

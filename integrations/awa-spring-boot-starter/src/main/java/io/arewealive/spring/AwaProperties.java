@@ -35,7 +35,10 @@ final class AwaProperties {
         this.environment = environment;
     }
 
-    /** Returns the settings by key. Unknown properties are included, so that the node reports them; empty values are not. */
+    /**
+     * Returns the settings by key. Unknown {@code awa.*} properties are included, so that the node reports them. Empty
+     * values are omitted.
+     */
     Map<String, Value> read() {
         Map<String, Value> settings = readUnresolved();
         settings.replaceAll((key, value) -> new Value(environment.resolvePlaceholders(value.text()), value.origin()));
@@ -43,7 +46,10 @@ final class AwaProperties {
         return settings;
     }
 
-    /** Returns the environment variables that are nearly a setting and have no effect, each with the one that was probably meant. */
+    /**
+     * Returns the environment variables that have no effect but closely resemble a setting, each mapped to the variable
+     * that was probably meant.
+     */
     Map<String, String> misspelledVariables() {
         Map<String, String> corrections = new TreeMap<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
@@ -111,7 +117,10 @@ final class AwaProperties {
         return property.startsWith(VARIABLE_PREFIX) && !isServiceLink(source, property);
     }
 
-    /** For a service named {@code awa-node}, Kubernetes sets {@code AWA_NODE_PORT=tcp://…}, {@code AWA_NODE_SERVICE_HOST} and others. */
+    /**
+     * Returns true if the variable is a Kubernetes service link rather than a setting. For a service named
+     * {@code awa-node}, Kubernetes sets {@code AWA_NODE_PORT=tcp://…}, {@code AWA_NODE_SERVICE_HOST} and others.
+     */
     private static boolean isServiceLink(PropertySource<?> source, String variable) {
         String link = variable.replaceFirst("_(PORT_\\d+_.*|SERVICE_(HOST|PORT.*))$", "_PORT");
         return link.endsWith("_PORT")

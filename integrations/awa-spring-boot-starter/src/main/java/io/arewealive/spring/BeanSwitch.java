@@ -15,7 +15,10 @@ enum BeanSwitch {
         this.property = property;
     }
 
-    /** Returns whether the beans are wanted. Throws a {@link RuntimeException} if a value is invalid. */
+    /**
+     * Returns true if the environment enables this switch's beans. Throws a {@link RuntimeException} if a property
+     * value is invalid.
+     */
     boolean isOn(Environment environment) {
         return switch (this) {
             case NODE -> IfEnabled.isEnabled(environment);

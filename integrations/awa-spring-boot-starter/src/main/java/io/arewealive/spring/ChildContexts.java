@@ -15,8 +15,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Reports annotated methods in child contexts that lack the starter, because post-processors are not inherited. It creates no bean, and does not
- * depend on the node: a child may be refreshed while its parent is still creating beans. Thread-safe.
+ * Reports annotated methods in child contexts that do not include the starter. Their annotations have no effect,
+ * because a child context does not inherit post-processors. This class creates no beans and does not depend on the
+ * node, because a child may be refreshed while its parent is still creating beans. Thread-safe.
  */
 final class ChildContexts implements ApplicationListener<ApplicationContextEvent> {
     private static final String CAUSE = "its bean is in a child context, where AWA does not process annotations, so ";
@@ -53,7 +54,7 @@ final class ChildContexts implements ApplicationListener<ApplicationContextEvent
         return problems;
     }
 
-    /** Returns the problems of the children that are open. */
+    /** Returns the problems of all open child contexts. */
     List<Problem> problems() {
         return byChild.values().stream().flatMap(List::stream).toList();
     }

@@ -6,7 +6,10 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Matches unless the application has its own Actuator endpoint {@code awa}. It would not start with two of them. */
+/**
+ * Matches unless the application has its own Actuator endpoint with the id {@code awa}. Duplicate endpoint ids would
+ * make the startup fail.
+ */
 final class FreeEndpointId implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

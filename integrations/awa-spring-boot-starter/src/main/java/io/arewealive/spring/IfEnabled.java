@@ -6,7 +6,10 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Matches unless {@code awa.enabled} is false. Unlike with {@code @ConditionalOnProperty}, a misspelled value does not turn the jobs off. */
+/**
+ * Matches unless {@code awa.enabled} is false. A misspelled value causes an error, whereas
+ * {@code @ConditionalOnProperty} would silently turn the jobs off.
+ */
 final class IfEnabled implements Condition {
     static final String PROPERTY = "awa.enabled";
 

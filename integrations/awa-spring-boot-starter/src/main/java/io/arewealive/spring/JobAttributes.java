@@ -43,7 +43,7 @@ record JobAttributes(ClusterScheduled job, UnaryOperator<String> resolver) {
         return text(job.fixedDelay()).isPresent() ? options.withFixedDelay() : options;
     }
 
-    /** Returns whether the job has no zone although it names hours or days. */
+    /** Returns true if the job has no time zone although its cron expression restricts the hours or days. */
     boolean lacksZone() {
         return text(job.zone()).isEmpty()
                 && text(job.cron())

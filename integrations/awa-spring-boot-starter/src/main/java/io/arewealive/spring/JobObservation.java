@@ -8,7 +8,10 @@ import org.springframework.scheduling.support.DefaultScheduledTaskObservationCon
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 
-/** Gives each run the observation of a {@code @Scheduled} method, from which its timer and its trace are derived. */
+/**
+ * Wraps each job run in the same Micrometer observation that Spring uses for {@code @Scheduled} methods. The
+ * observation produces the run's timer and trace.
+ */
 record JobObservation(ObservationRegistry registry, TaskMethod<?> task) implements JobInterceptor {
 
     @Override

@@ -3,14 +3,17 @@ package io.arewealive.spring;
 import java.util.stream.Stream;
 import org.springframework.core.SpringProperties;
 
-/** What has started the application. The callers decide, not the class path, where a test library may also be in production. */
+/**
+ * How the application was launched. Tests are detected from the call stack rather than the class path, because a test
+ * library may also be on the class path in production.
+ */
 enum Launch {
     APPLICATION,
-    /** Spring's test support, which keeps several contexts open whatever the test framework is. */
+    /** Launched by Spring's test support, which keeps several contexts open, regardless of the test framework. */
     TEST_CONTEXT,
-    /** A test that starts applications itself, possibly as the instances of one cluster. */
+    /** Launched directly by test code, which may start several applications as the instances of one cluster. */
     TEST_CODE,
-    /** A run that ends after the refresh of the context, to create a class archive. */
+    /** A training run that exits after the context refresh, to create a class data sharing (CDS) archive. */
     TRAINING;
 
     static Launch current() {

@@ -16,7 +16,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
-/** Intercepts {@link LeaderOnly} methods ahead of other advice, so that a skipped call opens no transaction. Also reports beans that are created late. */
+/**
+ * Intercepts {@link LeaderOnly} methods ahead of other advice, so that a skipped call opens no transaction. Also passes
+ * beans that are created after the application is ready to {@link ActiveTasks}.
+ */
 @SuppressWarnings("serial") // never serialized
 final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
@@ -34,7 +37,10 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
         setProxyTargetClass(true);
     }
 
-    /** An earlier lookup would create the node and the {@code DataSource} before other post-processors exist. */
+    /**
+     * Looks up the {@link TaskLifecycle}. An earlier lookup would create the node and the {@code DataSource} before the
+     * other post-processors exist.
+     */
     @Override
     public void afterSingletonsInstantiated() {
         lifecycle = Optional.ofNullable(lifecycleBean.getIfAvailable());

@@ -10,14 +10,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The health of the node in Actuator's terms.
+ * The health of the node, as an Actuator status with details.
  *
- * <p>A missing quorum is {@code UNKNOWN}, which does not affect the health of the application. With {@code DOWN}, a load balancer would
- * remove the last instance because the others have failed.
+ * <p>A missing quorum is reported as {@code UNKNOWN}, which does not affect the health of the application. With
+ * {@code DOWN}, a load balancer would remove the last surviving instance because the other instances have failed.
  */
 record NodeHealth(String status, Map<String, Object> details) {
 
-    /** Spring refuses to start if a health group names an indicator that does not exist. */
+    /**
+     * The health that is reported if AWA is disabled. The indicators must still exist in that case, because Spring
+     * refuses to start if a health group names a missing indicator.
+     */
     static final NodeHealth DISABLED = new NodeHealth("UNKNOWN", Map.of("enabled", false));
 
     /** Returns the result of the indicator {@code awaJoin}. */

@@ -55,7 +55,8 @@ final class NodeStarter {
         if (launch == Launch.TRAINING) {
             return startIdle();
         }
-        // A customizer may rely on the database.
+        // Treat a test context with customizers like test code, which uses the DataSource, because a customizer may
+        // rely on the database.
         AwaBuilder builder =
                 builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
         if (launch == Launch.APPLICATION) {
@@ -85,9 +86,10 @@ final class NodeStarter {
     }
 
     /**
-     * Starts a node for which no {@code DataSource} could be selected, and names that as the cause of what follows from it.
+     * Starts the node although no {@code DataSource} could be selected. Resulting errors and warnings name the
+     * ambiguous {@code DataSource} beans as their cause.
      *
-     * @param knowsAllSettings false if a customizer or a file may have configured how the node finds its cluster
+     * @param knowsAllSettings false if a customizer or a configuration file may have set how the node finds its cluster
      */
     private static Awa startDespite(String ambiguity, AwaBuilder builder, boolean knowsAllSettings) {
         try {
@@ -108,7 +110,10 @@ final class NodeStarter {
         }
     }
 
-    /** Returns the problem and its remedy if the application has several {@code DataSource} beans and prefers none. */
+    /**
+     * Returns an error message with a remedy if the application has several {@code DataSource} beans and none of them
+     * is primary.
+     */
     private Optional<String> ambiguousDataSources() {
         try {
             var unused = dataSources.getIfAvailable();
@@ -124,8 +129,8 @@ final class NodeStarter {
     private AwaBuilder builder(Launch launch) {
         AwaBuilder builder = Awa.builder().resource(RemedyStyle.class, RemedyStyle.SPRING_PROPERTIES);
         clusterName().ifPresent(name -> builder.set("awa.cluster", name, APPLICATION_NAME));
-        // The default of the core would create tables as soon as it has a DataSource and finds the application's
-        // EclipseLink.
+        // Disable the SQL store by default. The default of awa-core would create tables as soon as the node has a
+        // DataSource and finds the application's EclipseLink.
         builder.set(STORE, "none", STARTER_DEFAULT);
         if (launch != Launch.APPLICATION) {
             leaveNoTraces(builder);
@@ -143,7 +148,10 @@ final class NodeStarter {
         return builder;
     }
 
-    /** Sets defaults with which any number of nodes can start in one JVM and one directory. */
+    /**
+     * Sets defaults for tests and training runs, so that any number of nodes can start in the same JVM and working
+     * directory.
+     */
     private void leaveNoTraces(AwaBuilder builder) {
         String origin = "default of the Spring Boot starter in tests";
         if (!settings.containsKey("awa.data") && !is(STORE, "file")) {
@@ -188,7 +196,7 @@ final class NodeStarter {
         }
     }
 
-    /** Spring accepts any text as the name of an application. */
+    /** Derives a valid cluster name from {@code spring.application.name}, which may contain any text. */
     private Optional<String> clusterName() {
         return Optional.ofNullable(environment.getProperty(APPLICATION_NAME))
                 .map(name -> name.replaceAll("[^A-Za-z0-9._-]+", "-").replaceFirst("^[.-]+", ""))

@@ -18,9 +18,11 @@ import java.util.function.UnaryOperator;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Reports annotated methods that wait for an application which has started but does not become ready. Thread-safe. */
+/**
+ * Reports annotated methods that cannot run because the application has started but does not become ready. Thread-safe.
+ */
 final class ReadyWait {
-    /** A shorter wait is a normal start. */
+    /** How long a normal startup may take to become ready. Only longer waits are reported. */
     private static final Duration USUAL_WAIT = Duration.ofSeconds(10);
 
     private static final String REMEDY =
@@ -55,7 +57,8 @@ final class ReadyWait {
     private void watch() {
         try {
             while (!ended.await(USUAL_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-                // Without a quorum no method could run anyway, and a runner may be waiting for a lock.
+                // Report only with a quorum. Without a quorum no method could run anyway, and an ApplicationRunner may
+                // be waiting for a lock.
                 if (awa.status().quorum()) {
                     reportUntilEnd();
                     return;
@@ -85,7 +88,7 @@ final class ReadyWait {
         } while (!ended.await(1, TimeUnit.SECONDS));
     }
 
-    /** Returns the job or the leadership of a method; empty for a job that is disabled. */
+    /** Returns a description of the method's job or leadership, or empty if the job is disabled. */
     private Optional<String> workOf(TaskMethod<?> task) {
         if (task.annotation() instanceof ClusterScheduled job) {
             return new JobAttributes(job, resolver).schedule().map(unused -> "the job " + resolver.apply(job.name()));
@@ -96,7 +99,10 @@ final class ReadyWait {
         return Optional.of("the leadership " + resolver.apply(name));
     }
 
-    /** No work is skipped while other instances do all of it, as in a deployment. */
+    /**
+     * Creates the problem. It is only informational if other instances run all of the work, as during a deployment,
+     * because no work is skipped then.
+     */
     private static Problem describe(List<String> work, ClusterStatus status) {
         Set<String> served = new HashSet<>();
         status.jobs().stream()

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Lets all gauges of one scrape share one status. Thread-safe. */
+/** Caches the status briefly, so that all gauges of one scrape see the same status. Thread-safe. */
 final class RecentStatus implements Supplier<ClusterStatus> {
 
     private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
@@ -25,7 +25,7 @@ final class RecentStatus implements Supplier<ClusterStatus> {
 
     @Override
     public ClusterStatus get() {
-        Awa node = awa.get(); // may wait for the creation of beans
+        Awa node = awa.get(); // outside the lock, because this may wait for bean creation
         synchronized (this) {
             if (status == null || System.nanoTime() - readNanos >= MAX_AGE_NANOS) {
                 status = node.status();

@@ -8,7 +8,10 @@ import org.springframework.beans.factory.support.AutowireCandidateResolver;
 /** Hides one bean from optional injection points, such as {@code Optional} and {@code ObjectProvider.getIfAvailable()}. */
 record RequiredOnlyResolver(AutowireCandidateResolver delegate, String beanName) implements AutowireCandidateResolver {
 
-    /** Spring repeats a search without a result with a fallback descriptor, which has forgotten that the dependency is optional. */
+    /**
+     * Hides the bean from optional dependencies and from fallback matches. If a search finds nothing, Spring repeats it
+     * with a fallback descriptor, which does not record that the dependency is optional.
+     */
     @Override
     public boolean isAutowireCandidate(BeanDefinitionHolder bean, DependencyDescriptor descriptor) {
         if (bean.getBeanName().equals(beanName) && (!isRequired(descriptor) || descriptor.fallbackMatchAllowed())) {

@@ -14,7 +14,7 @@ final class RunningCalls {
     private final Map<String, Integer> counts = new TreeMap<>();
     private boolean closed;
 
-    /** The running calls that began before the shutdown. */
+    /** The number of running calls that started before the shutdown. */
     private int early;
 
     /** A call that may throw {@code E}. */
@@ -22,7 +22,10 @@ final class RunningCalls {
         void run() throws E;
     }
 
-    /** Runs the call unless the shutdown has begun and all earlier calls have ended. Until then it may be a part of one, also on another thread. */
+    /**
+     * Runs the call, unless the shutdown has begun and all calls from before the shutdown have returned. While such an
+     * earlier call is running, a new call may be part of it, even on another thread.
+     */
     <E extends Throwable> void run(String name, Call<E> call) throws E {
         runEvenIfClosed(name, () -> {
             if (isAdmitted()) {
@@ -31,7 +34,10 @@ final class RunningCalls {
         });
     }
 
-    /** Runs a call that would otherwise be lost: a run that the node started just before the shutdown. */
+    /**
+     * Runs the call even during the shutdown. This is for calls that would otherwise be lost, such as a job run that
+     * the node started just before the shutdown.
+     */
     <E extends Throwable> void runEvenIfClosed(String name, Call<E> call) throws E {
         boolean isEarly = enter(name);
         try {
@@ -41,14 +47,14 @@ final class RunningCalls {
         }
     }
 
-    /** Begins the shutdown. The result completes when the running ones have ended. */
+    /** Begins the shutdown, and returns a future that completes when all running calls have returned. */
     synchronized CompletableFuture<?> close() {
         closed = true;
         completeIfEnded();
         return ended;
     }
 
-    /** Waits until no call has this name, the time is over, or the thread is interrupted. */
+    /** Waits until no call with this name is running, the timeout expires, or the thread is interrupted. */
     synchronized void awaitEnd(String name, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {

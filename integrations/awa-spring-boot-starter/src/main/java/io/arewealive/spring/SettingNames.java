@@ -12,21 +12,25 @@ import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Finds the setting that a property or an environment variable refers to. This needs the list of all settings, because an underscore in a
- * variable stands for a dot or for a hyphen.
+ * Finds the setting that a property or an environment variable refers to. The lookup needs the list of all settings,
+ * because an underscore in a variable name can stand for either a dot or a hyphen.
  */
 final class SettingNames {
 
     static final String PLACEHOLDER = "NAME";
 
-    /** Single settings come before families, and {@code NAME.action-timeout} before {@code NAME.timeout}. */
+    /**
+     * The templates in matching order. Fixed keys come before setting families, whose keys contain
+     * {@link #PLACEHOLDER}. Longer keys come first, so that {@code NAME.action-timeout} is tried before
+     * {@code NAME.timeout}.
+     */
     private final List<Template> templates = readNames()
             .sorted(Comparator.comparing((String name) -> name.contains(PLACEHOLDER))
                     .thenComparing(String::length, Comparator.reverseOrder()))
             .map(Template::of)
             .toList();
 
-    /** A setting, and the index if the property is one element of a list. */
+    /** The key of a matched setting, and the list index if the property is one element of a list. */
     record Match(String key, Optional<Integer> index) {}
 
     private record Template(String name, Pattern spellings) {
@@ -54,12 +58,12 @@ final class SettingNames {
                 .findFirst();
     }
 
-    /** Returns all settings; those of a family contain {@link #PLACEHOLDER}. */
+    /** Returns the keys of all settings. The key of a setting family contains {@link #PLACEHOLDER}. */
     Stream<String> keys() {
         return templates.stream().map(Template::name);
     }
 
-    /** Returns the settings that do not belong to a family. */
+    /** Returns the keys of the settings that do not belong to a family. */
     Stream<String> singleKeys() {
         return keys().filter(name -> !name.contains(PLACEHOLDER));
     }

@@ -8,30 +8,40 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 
 /**
- * Waits for the tasks that {@link TaskLifecycle} has begun to stop, in the phase in which the web server waits for its requests. Neither delays the
- * other then. It must not depend on that bean, or Spring would stop it first. Thread-safe.
+ * Waits for the tasks that {@link TaskLifecycle} has told to stop. The wait happens in the lifecycle phase in which the
+ * web server waits for its requests, so that neither wait delays the other. This bean must not depend on
+ * {@code TaskLifecycle}, or Spring would stop this bean first. Thread-safe.
  */
 final class ShutdownWait implements SmartLifecycle {
-    /** That of Spring Boot's graceful shutdown, whose constant has moved in version 4. */
+    /**
+     * The phase of Spring Boot's graceful web server shutdown. The value is repeated here because Spring Boot 4 has
+     * moved the constant.
+     */
     private static final int PHASE = DEFAULT_PHASE - 1024;
 
     private volatile CompletableFuture<?> tasksEnded = CompletableFuture.completedFuture(true);
     private volatile CompletableFuture<?> leaderCallsEnded = CompletableFuture.completedFuture(true);
     private volatile boolean running;
 
-    /** Completes when this phase begins. */
+    /** Completes when the shutdown reaches this bean's phase. */
     private volatile CompletableFuture<Boolean> stopping = CompletableFuture.completedFuture(true);
 
     synchronized void expect(CompletableFuture<?> end) {
         tasksEnded = CompletableFuture.allOf(tasksEnded, end);
     }
 
-    /** Delays the end of leader tasks in code, whose leadership a running call of a {@link LeaderOnly} method may share. */
+    /**
+     * Delays stopping the programmatically registered leader tasks until {@code end} completes, because a running call
+     * of a {@link LeaderOnly} method may share their leadership.
+     */
     void handOverAfter(CompletableFuture<?> end) {
         leaderCallsEnded = end;
     }
 
-    /** Ends the jobs and leader tasks that were registered in code. Spring does not stop a stopped context again, so this method waits then. */
+    /**
+     * Stops the programmatically registered jobs and leader tasks. If the context is already stopped, Spring will not
+     * call {@link #stop()} again, so this method itself waits for the tasks.
+     */
     void finish(Failover failover, Duration stopTimeout, Duration phase) {
         failover.callerShutsDown();
         var threads = new SimpleAsyncTaskExecutor("awa-finish-");

@@ -17,11 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Reports {@link LeaderOnly} methods that this instance skips and the leader does not execute. After a skipped call it asks the leader, until that
- * has executed the method once. Nothing is stored in the cluster. Thread-safe.
+ * Reports {@link LeaderOnly} methods that this instance skips and the leader does not execute either. After a skipped
+ * call, this class polls the leader until the leader has executed the method once. Nothing is stored in the cluster.
+ * Thread-safe.
  */
 final class SkippedCalls {
-    /** Each instance with such methods answers here. That tells a leader without the method from one of an earlier version. */
+    /**
+     * The request topic on which every instance with {@link LeaderOnly} methods answers. An answer distinguishes a
+     * leader that lacks a particular method from a leader that runs an earlier AWA version.
+     */
     private static final String TOPIC = "awa.leader-only";
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -42,14 +46,17 @@ final class SkippedCalls {
         DONE
     }
 
-    /** The calls that were skipped in favor of one leader, and what that has answered. */
+    /** The number of calls that were skipped while one node was the leader, and that leader's answer. */
     private record Skips(String leader, long count, Execution execution) {}
 
     SkippedCalls(Awa awa) {
         this.awa = awa;
     }
 
-    /** Returns the calls of a method, about which other instances can ask from now on. */
+    /**
+     * Returns the call history of a method, and registers the handlers through which other instances can query that
+     * history.
+     */
     Calls of(Method method, String leadership) {
         return methods.computeIfAbsent(method, unused -> {
             var calls = new Calls(method, leadership);
@@ -60,7 +67,9 @@ final class SkippedCalls {
         });
     }
 
-    /** The answer has one byte if the method has been executed. */
+    /**
+     * Returns the answer to a query: one byte if the method has been executed on this instance, and no bytes otherwise.
+     */
     private byte[] answer(String topic) {
         return methods.values().stream().anyMatch(calls -> calls.topic.equals(topic) && calls.wasExecuted)
                 ? new byte[1]
@@ -114,7 +123,7 @@ final class SkippedCalls {
         return answer.get();
     }
 
-    /** The calls of one method on this instance. */
+    /** The call history of one method on this instance. */
     final class Calls {
         private final Method method;
         private final String leadership;
@@ -126,21 +135,24 @@ final class SkippedCalls {
             this.method = method;
             this.leadership = leadership;
             String name = leadership + " " + method.getDeclaringClass().getName() + "." + method.getName();
-            this.topic = TOPIC + "." + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)); // a topic has 64 characters
+            this.topic = TOPIC + "." + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)); // topic limit: 64 characters
         }
 
         void executed() {
             wasExecuted = true;
         }
 
-        /** A call without a leader does not count, because the vacancy has its own problem. */
+        /**
+         * Records a skipped call. A call that is skipped while there is no leader is not counted, because the missing
+         * leader is reported as a separate problem.
+         */
         void skipped() {
             if (awa.failover().leaderOf(leadership).filter(this::count).isPresent()) {
                 beginAsking();
             }
         }
 
-        /** Returns whether this leader has yet to confirm an execution. */
+        /** Counts a skipped call, and returns true if this leader has not yet confirmed an execution. */
         private synchronized boolean count(String leader) {
             skips = skips.leader().equals(leader)
                     ? new Skips(leader, skips.count() + 1, skips.execution())
@@ -173,7 +185,11 @@ final class SkippedCalls {
             }
         }
 
-        /** With a fixed rate, the leader's own call can come a whole period after the first skipped one. */
+        /**
+         * Returns a problem if the leader lacks the method or has never executed it. The second case is reported only
+         * after two skipped calls, because with a fixed rate the leader's own call can come a whole period after the
+         * first skipped call.
+         */
         private Optional<Problem> problem() {
             return unconfirmed().flatMap(now -> switch (now.execution()) {
                 case METHOD_MISSING ->

@@ -21,7 +21,11 @@ final class StatusServlet extends HttpServlet {
 
     private final transient Supplier<StatusHandler> handler;
 
-    /** @param handler looked up late, because the web server is created before the node */
+    /**
+     * Creates the servlet.
+     *
+     * @param handler supplies the handler lazily, because the web server is created before the node
+     */
     StatusServlet(Supplier<StatusHandler> handler) {
         this.handler = handler;
     }
@@ -35,7 +39,10 @@ final class StatusServlet extends HttpServlet {
         out.getOutputStream().write(response.body().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The links of the page need the final slash. The location is relative, so that it also works behind a proxy. */
+    /**
+     * Redirects to the path with a trailing slash, which the page's relative links need. The location is relative, so
+     * that the redirect also works behind a proxy.
+     */
     private static Response redirectToPage(HttpServletRequest in) {
         String path = in.getServletPath();
         return Response.text(HttpServletResponse.SC_FOUND, "the path ends with a slash")

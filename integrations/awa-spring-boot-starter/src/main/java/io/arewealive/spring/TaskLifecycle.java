@@ -17,7 +17,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Begins the annotated tasks when the application is ready, and tells them to end in the first phase of its shutdown, while all beans still work. */
+/**
+ * Starts the annotated tasks when the application is ready, and tells them to stop in the first phase of the shutdown,
+ * while all beans still work.
+ */
 final class TaskLifecycle
         implements SmartLifecycle, SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
 
@@ -48,7 +51,10 @@ final class TaskLifecycle
         this.environment = environment;
     }
 
-    /** Rejects methods that no proxy can intercept, before Spring's scheduler calls them on every instance. */
+    /**
+     * Fails the startup if a {@link LeaderOnly} method cannot be intercepted by a proxy. Otherwise Spring's scheduler
+     * would call that method on every instance.
+     */
     @Override
     public void afterSingletonsInstantiated() {
         TaskMethod.findAll(beans, LeaderOnly.class);
@@ -71,15 +77,15 @@ final class TaskLifecycle
         return latest.filter(tasks -> !tasks.isStopped());
     }
 
-    /** Returns the tasks, also while they finish. */
+    /** Returns the most recent tasks, even if they are stopping or have stopped. */
     Optional<ActiveTasks> latest() {
         return latest;
     }
 
     @Override
     public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
-        // The events of child contexts arrive here, too. They count only in a context that Spring Boot has not started,
-        // which has none of its own.
+        // Ignore the ready events of child contexts, which also arrive here. The exception is a context that Spring
+        // Boot has not started, because such a context gets no ready event of its own.
         if (!event.getApplicationContext().getBeanFactory().equals(beans)
                 && beans.containsSingleton("springApplicationArguments")) {
             return;
@@ -103,7 +109,10 @@ final class TaskLifecycle
         }
     }
 
-    /** Takes no lock, because any thread of the node may call it. */
+    /**
+     * Returns the problems of the annotated methods. Takes no lock, because any thread of the node may call this
+     * method.
+     */
     private List<Problem> problems() {
         return Stream.of(
                         readyWait.flatMap(ReadyWait::problem).stream(),

@@ -39,7 +39,10 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
         }
     }
 
-    /** Finds the methods by the types of the beans, so that lazy beans are included. */
+    /**
+     * Finds the annotated methods of all beans. The search uses the bean types rather than the instances, so that lazy
+     * beans are included.
+     */
     static <A extends Annotation> List<TaskMethod<A>> findAll(
             ConfigurableListableBeanFactory beans, Class<A> annotationType) {
         List<TaskMethod<A>> found = new ArrayList<>();
@@ -47,7 +50,7 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
         return found;
     }
 
-    /** Returns the classes behind all beans, as far as they are known without creating any. */
+    /** Returns the target class of each bean by bean name, as far as the class is known without creating the bean. */
     static Map<String, Class<?>> typesOf(ConfigurableListableBeanFactory beans) {
         Map<String, Class<?>> types = new LinkedHashMap<>();
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
@@ -68,7 +71,7 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
                 .toList();
     }
 
-    /** Returns the methods with an annotation, including those that are invalid. */
+    /** Returns the methods that have the annotation, including invalid methods. */
     static <A extends Annotation> Map<Method, A> annotatedIn(Class<?> type, Class<A> annotationType) {
         if (!new AnnotatedClasses(annotationType).matches(type) || !isInspectable(type)) {
             return Map.of();
@@ -78,7 +81,10 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
         return MethodIntrospector.selectMethods(type, lookup);
     }
 
-    /** The methods of a library's bean may refer to optional classes that are missing. */
+    /**
+     * Returns true if the methods of the type can be listed. The methods of a library's bean may refer to optional
+     * classes that are missing.
+     */
     private static boolean isInspectable(Class<?> type) {
         try {
             return ReflectionUtils.getAllDeclaredMethods(type).length > 0;
@@ -115,8 +121,9 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
     }
 
     /**
-     * Makes a call that may never end, and so bypasses the proxy of a scope: that of Spring Cloud holds a lock, which would block a refresh and then
-     * all callers. If the method returns when a refresh has destroyed its bean, it continues in the new one.
+     * Calls a method that may run indefinitely, bypassing the bean's scoped proxy. The scoped proxy of Spring Cloud
+     * holds a lock during a call, which would block a refresh and then all other callers. If the method returns and a
+     * refresh has replaced its bean, the method is called again on the new bean.
      */
     void invokeUnscoped(Object optionalArgument, BooleanSupplier mayContinue) throws Exception {
         Object target;
@@ -126,8 +133,11 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
         } while (mayContinue.getAsBoolean() && isReplaced(target));
     }
 
-    /** A prototype is never the same object twice. */
-    @SuppressWarnings("ReferenceEquality") // an equal bean is a new one all the same
+    /**
+     * Returns true if the bean instance has been replaced. The second lookup rules out prototype beans, which are a new
+     * instance on every lookup.
+     */
+    @SuppressWarnings("ReferenceEquality") // a new instance is a replacement even if it is equal
     private boolean isReplaced(Object target) {
         Object current = unscoped();
         return current != target && current == unscoped();

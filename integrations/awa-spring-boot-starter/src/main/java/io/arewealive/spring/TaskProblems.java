@@ -11,7 +11,10 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** The problems of single methods. All instances give them the same subject, so that they raise one alert. */
+/**
+ * Creates the problems of individual annotated methods. All instances use the same subject for a method, so that they
+ * raise only one alert.
+ */
 final class TaskProblems {
     private TaskProblems() {}
 
@@ -27,7 +30,7 @@ final class TaskProblems {
         return "method " + method.getDeclaringClass().getSimpleName() + "." + method.getName();
     }
 
-    /** Returns how other annotations of a method defeat that of AWA. */
+    /** Returns a problem for each other annotation that defeats the method's AWA annotation. */
     static List<Problem> ofAnnotations(TaskMethod<?> task) {
         Method method = task.method();
         List<Problem> problems = new ArrayList<>();

@@ -47,7 +47,7 @@ final class TaskWarnings {
             try {
                 text = resolver.apply(each.fixedRateString() + each.fixedDelayString());
             } catch (RuntimeException e) {
-                continue; // Spring reports this, unless scheduling is disabled
+                continue; // Spring reports the invalid value, unless scheduling is disabled
             }
             String interval = text.isEmpty() ? Long.toString(Math.max(each.fixedRate(), each.fixedDelay())) : text;
             if (each.initialDelay() <= 0 && each.initialDelayString().isEmpty() && isLong(interval, each.timeUnit())) {
@@ -62,7 +62,7 @@ final class TaskWarnings {
         try {
             return DurationStyle.detectAndParse(interval, unit.toChronoUnit()).compareTo(LONG_INTERVAL) >= 0;
         } catch (IllegalArgumentException e) {
-            return true; // only Spring's scheduler reads composite times such as 1h30m
+            return true; // only Spring's scheduler can parse composite durations such as 1h30m
         }
     }
 }

@@ -8,10 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Recognizes misspelled environment variables. An application may have its own that begin with {@code AWA_}, so only near misses count. */
+/**
+ * Recognizes misspelled environment variables. Only near misses count, because an application may have its own
+ * variables that begin with {@code AWA_}.
+ */
 final class VariableSpelling {
 
-    /** The variables of the start script, and those that a node passes to the programs that it runs. */
+    /**
+     * AWA's variables that are not settings: the variables of the start script, and the variables that a node passes to
+     * the programs it runs.
+     */
     private static final Set<String> OWN_VARIABLES = Set.of(
             "AWA_ACTION",
             "AWA_ACTION_ID",
@@ -39,12 +45,17 @@ final class VariableSpelling {
 
     private static final int MAX_LENGTH = 100;
 
-    /** Two edits turn a shorter name into an unrelated word, such as {@code AWA_STORE} into {@code AWA_STAGE}. */
+    /**
+     * The minimum name length at which two edits still count as a misspelling. In a shorter name, two edits can produce
+     * an unrelated word, such as {@code AWA_STAGE} from {@code AWA_STORE}.
+     */
     private static final int MIN_LENGTH_FOR_TWO_EDITS = 12;
 
     private VariableSpelling() {}
 
-    /** Returns the variable that was probably meant; empty if this one is correct, or resembles none of the settings. */
+    /**
+     * Returns the variable that was probably meant, or empty if the given variable is correct or resembles no setting.
+     */
     static Optional<String> correct(String variable, Stream<String> keys) {
         if (variable.length() > MAX_LENGTH || OWN_VARIABLES.contains(variable)) {
             return Optional.empty();
@@ -58,7 +69,10 @@ final class VariableSpelling {
                 .filter(candidate -> !candidate.equals(written));
     }
 
-    /** In a family of settings, any sequence of the inner words of the variable may be the name of the member. */
+    /**
+     * Returns the variable names for a key. For a setting family, each contiguous sequence of the written variable's
+     * inner words is tried as the member name.
+     */
     private static List<String> candidates(String key, String written) {
         if (!key.contains(SettingNames.PLACEHOLDER)) {
             return List.of(asVariable(key));
