@@ -12,21 +12,28 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The leases of the locks and leaderships of killed nodes. Leases follow the monotonic clock, which a test cannot advance without making
- * every node appear suspended. Ending these early is safe, because no running node relies on them. Not thread-safe.
+ * Tracks the lock and leadership leases of killed nodes, and revokes them when the test clock passes their expiry.
+ * Leases normally follow the monotonic clock, which a test cannot advance without making every node appear suspended.
+ * Revoking these leases early is safe, because no running node relies on them. Not thread-safe.
  */
 final class AbandonedLeases {
 
     private final Map<Long, Instant> expiries = new HashMap<>();
 
-    /** Records the leases of a node that has just crashed. Each counts with its full time, as if it had just been renewed. */
+    /**
+     * Records the leases of a node that has just crashed. Each lease gets its full duration, as if it had just been
+     * renewed.
+     */
     void add(String name, Awa crashed, Instant now) {
         crashed.keyValue().leases().stream()
                 .filter(lease -> lease.owner().equals(KvKeys.ownAuthor(name)))
                 .forEach(lease -> expiries.putIfAbsent(lease.lease(), now.plus(lease.timeToLive())));
     }
 
-    /** Ends the leases whose time is up. Returns false if one remains although a node has a quorum. */
+    /**
+     * Revokes the expired leases. Returns false if a running node has a quorum but an expired lease could not be
+     * revoked yet.
+     */
     boolean expire(Instant now, Collection<Awa> running) {
         return running.stream()
                 .filter(awa -> awa.status().quorum())

@@ -59,7 +59,7 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
     private Optional<Instant> start = Optional.empty();
     private volatile @Nullable RunningCluster cluster;
 
-    /** The id of the test or class that has started the cluster. */
+    /** The unique id of the test or test class that started the cluster. */
     private String owner = "";
 
     private AwaCluster(List<String> names) {
@@ -234,7 +234,10 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
         close(context.getUniqueId());
     }
 
-    /** Starts the cluster unless an enclosing class has. JUnit calls {@link #close} even if this fails. */
+    /**
+     * Starts the cluster, unless an enclosing test class has already started it. JUnit calls {@link #close} even if
+     * this method fails.
+     */
     synchronized void open(String scope) {
         if (cluster == null) {
             clock.set(start.orElseGet(Instant::now));

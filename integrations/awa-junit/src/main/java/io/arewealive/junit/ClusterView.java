@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  */
 record ClusterView(Map<String, Awa> running, Network network) {
 
-    /** Returns whether all nodes are members, and as many of them vote as the settings allow. */
+    /**
+     * Returns true if the cluster has settled, all nodes are members, and there are as many voters as the settings
+     * allow.
+     */
     boolean isFormed() {
         return isSettled()
                 && running.values().stream()
@@ -28,7 +31,10 @@ record ClusterView(Map<String, Awa> running, Network network) {
                                 && !awa.log().status().joint());
     }
 
-    /** Returns whether each node has noticed which others it reaches, and has a quorum if it can have one. */
+    /**
+     * Returns true if each node has noticed which other nodes are reachable, and has a quorum if it can reach a
+     * majority of the voters.
+     */
     boolean isSettled() {
         running.forEach((name, awa) -> awa.refusal().ifPresent(reason -> {
             throw new IllegalStateException("the cluster refuses " + name + ": " + reason);
@@ -36,7 +42,10 @@ record ClusterView(Map<String, Awa> running, Network network) {
         return running.values().stream().map(Awa::status).allMatch(this::isSettled);
     }
 
-    /** Returns the leader if it runs and all nodes with a quorum, including itself, name it. */
+    /**
+     * Returns the leader of a leadership if all nodes with a quorum agree on the leader, and the leader itself is
+     * running and has a quorum.
+     */
     Optional<String> leader(String leadership) {
         List<Awa> withQuorum =
                 running.values().stream().filter(awa -> awa.status().quorum()).toList();

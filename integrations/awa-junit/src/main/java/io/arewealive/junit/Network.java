@@ -15,7 +15,7 @@ final class Network {
         names.put(id, name);
     }
 
-    /** Separates these nodes from all others; the empty set heals the network. */
+    /** Partitions these nodes from all other nodes. An empty set heals the partition. */
     void separate(Set<String> nodes) {
         side = Set.copyOf(nodes);
     }

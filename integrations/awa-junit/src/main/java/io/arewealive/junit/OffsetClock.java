@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The wall clock of all nodes: it runs in real time, and jumps on request. Thread-safe. */
+/** The wall clock of all nodes. The clock runs in real time, and the test can make it jump. Thread-safe. */
 final class OffsetClock implements InstantSource {
 
     private volatile Duration offset = Duration.ZERO;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Waits for a state of the cluster, for a limited time. */
+/** Polls until the cluster reaches a state, or a timeout expires. */
 final class Polling {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -18,7 +18,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 
-/** The nodes of an {@link AwaCluster} from their start to the end of the test. Thread-safe; faults are injected one at a time. */
+/**
+ * Manages the nodes of an {@link AwaCluster} from their startup until the test finishes. Thread-safe; faults are
+ * injected one at a time.
+ */
 final class RunningCluster {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -39,7 +42,10 @@ final class RunningCluster {
         this.clock = clock;
     }
 
-    /** Starts the nodes and waits for the cluster. The caller must close this object even if that fails. */
+    /**
+     * Starts the nodes, and waits until the cluster has formed. The caller must close this object even if this method
+     * fails.
+     */
     synchronized void form(List<String> names) {
         String first = names.get(0);
         start(first, builder(first).first());
@@ -75,7 +81,7 @@ final class RunningCluster {
         awaitSettled("the stop of " + name);
     }
 
-    /** The node finds its cluster and its previous port in its data directory. */
+    /** Restarts a node, which reads its cluster and its previous port from its data directory. */
     synchronized Awa restart(String name) {
         String[] seeds = addresses();
         Awa awa = start(name, seeds.length == 0 ? builder(name) : builder(name).join(seeds));
@@ -89,9 +95,9 @@ final class RunningCluster {
     }
 
     synchronized void advanceClock(Duration time) {
-        evaluateSchedules(); // a job that has just been registered must count from the time before the jump
+        evaluateSchedules(); // a newly registered job must be scheduled from the time before the jump
         clock.advance(time);
-        // A ping that was under way during the jump has measured a clock offset that does not exist.
+        // Ping again, because a ping that was in flight during the jump has measured a false clock offset.
         running.values().forEach(awa -> awa.refreshStatus(PING_TIMEOUT));
         Instant now = clock.instant();
         Polling.untilTrue(
@@ -101,9 +107,12 @@ final class RunningCluster {
         evaluateSchedules();
     }
 
-    /** Crashes the nodes, because with a graceful stop the last ones would wait for a quorum to release their leaderships. */
+    /**
+     * Shuts all nodes down, and deletes their data. The nodes are crashed, because in a graceful shutdown the last
+     * nodes would wait for a quorum to release their leaderships.
+     */
     synchronized void close() {
-        boolean wasInterrupted = Thread.interrupted(); // by JUnit's @Timeout
+        boolean wasInterrupted = Thread.interrupted(); // JUnit's @Timeout may have interrupted this thread
         try {
             network.separate(Set.of());
             hooks.values().forEach(TestHooks::crash);
@@ -135,9 +144,9 @@ final class RunningCluster {
                 .set("awa.bind", LOOPBACK)
                 .port(0)
                 .data(directory.path().resolve(name))
-                .lifetime(Lifetime.PERMANENT) // a killed node stays in the table, however far the clock advances
+                .lifetime(Lifetime.PERMANENT) // keep killed nodes in the table, however far the clock advances
                 .set("awa.store", "none")
-                .set("awa.guard", "false") // it reports the end of the JVM, not that of a node
+                .set("awa.guard", "false") // the guard reports the exit of the JVM, not of a single node
                 .resource(InstantSource.class, clock);
     }
 

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** The directory for the data of all nodes, which lets a node keep its identity and its log across a restart. */
+/**
+ * The directory that holds the data directories of all nodes, so that a node keeps its identity and log across a
+ * restart.
+ */
 record TemporaryDirectory(Path path) {
 
     static TemporaryDirectory create() {

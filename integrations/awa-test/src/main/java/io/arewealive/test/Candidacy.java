@@ -21,7 +21,7 @@ final class Candidacy implements Leadership {
     private final Set<LeadershipListener> listeners = new LinkedHashSet<>();
     private final List<LeaderTaskRunner> tasks = new ArrayList<>();
 
-    /** 0 while this node is not the leader. */
+    /** The fencing token, or 0 while this node is not the leader. */
     private long token;
 
     private boolean isClosed;

@@ -7,7 +7,10 @@ import io.arewealive.kv.KvWatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All changes of keys, and the watches that follow them. Callers hold the node's monitor; the watches are thread-safe. */
+/**
+ * The history of all key changes, and the watches that follow it. Callers must hold the node's monitor; the watches are
+ * thread-safe.
+ */
 final class ChangeHistory {
 
     private final NodeContext node;

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides which node holds one leadership: this one, the simulated other one, or none. Callers hold the node's monitor. */
+/**
+ * Decides which node holds one leadership: this node, the simulated other node, or none. Callers must hold the node's
+ * monitor.
+ */
 final class Election {
 
     static final String REASON = "the test decides the leader";
@@ -47,7 +50,7 @@ final class Election {
         decide();
     }
 
-    /** Gives the leadership up, and claims it again after the pause. */
+    /** Gives up the leadership, and claims it again after the pause. */
     void resign(Duration pause) {
         setLeader(Optional.empty());
         pausedUntil = node.clock.instant().plus(pause);
@@ -64,7 +67,7 @@ final class Election {
         decide();
     }
 
-    /** Elects the node that must be the leader now, unless it already is. */
+    /** Determines which node should be the leader now, and changes the leader if necessary. */
     void decide() {
         Optional<String> winner = winner();
         if (!winner.equals(leaderName())) {

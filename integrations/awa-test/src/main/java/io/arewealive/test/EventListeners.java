@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Creates the events of an in-memory node and passes them to its listeners. Callers hold the node's monitor. */
+/**
+ * Creates the events of an in-memory node, and passes them to the node's listeners. Callers must hold the node's
+ * monitor.
+ */
 final class EventListeners {
 
     private final NodeContext node;
@@ -40,7 +43,11 @@ final class EventListeners {
                 Map.of("quorum", Boolean.toString(hasQuorum), "term", "1"));
     }
 
-    /** @param before the previous leader; empty if there was none */
+    /**
+     * Publishes the event for a new leader.
+     *
+     * @param before the previous leader; empty if there was none
+     */
     void elected(String leadership, String leader, String before) {
         boolean isMaster = leadership.equals(LeadershipStatus.MASTER);
         publish(

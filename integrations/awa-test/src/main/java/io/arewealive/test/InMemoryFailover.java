@@ -25,7 +25,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Leaderships, schedules and locks of an in-memory node. Callers of the methods beyond {@link Failover} hold the node's monitor. */
+/**
+ * Implements the leaderships, schedules and locks of an in-memory node. Callers of methods that are not part of
+ * {@link Failover} must hold the node's monitor.
+ */
 final class InMemoryFailover implements CurrentFailover {
 
     private final NodeContext node;
@@ -146,7 +149,7 @@ final class InMemoryFailover implements CurrentFailover {
                 .toList();
     }
 
-    /** Checks the name, and that the node is open. */
+    /** Checks that the name is valid and the node is open, and returns the name. */
     private String checked(String name) {
         WorkNames.require(name);
         node.requireOpen();

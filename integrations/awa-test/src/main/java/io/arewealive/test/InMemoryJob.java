@@ -29,15 +29,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Executes the {@link ScheduleRules} of a real node for one job, by the manual clock. The job has its own records, so that its writes do not
- * show in the revisions that a test sees. Callers hold the node's monitor.
+ * Runs the {@link ScheduleRules} of a real node for one job, driven by the manual clock. The job has its own key-value
+ * store, so that its writes do not affect the revisions that a test sees. Callers must hold the node's monitor.
  */
 final class InMemoryJob {
     private static final LeaseTiming TIMING = new LeaseTiming(Duration.ofSeconds(2));
     private static final Map<NodeId, JobSnapshot.Member> NODES =
             Map.of(InMemoryAwa.ID, new JobSnapshot.Member(InMemoryAwa.NODE, NodeState.ONLINE, false));
 
-    /** The rules pause after a write, which would never end while the clock stands still. Between runs, each evaluation takes this long. */
+    /**
+     * The simulated monotonic time that each evaluation takes between runs. The rules pause after a write, and that
+     * pause would never be over while the manual clock stands still.
+     */
     private static final Duration EVALUATION_TIME = Duration.ofMillis(250);
 
     private final String name;
@@ -53,7 +56,10 @@ final class InMemoryJob {
     private Instant evaluatedAt;
     private long nanos;
 
-    /** Compared by identity, because the same task may be registered again. */
+    /**
+     * One registration of a task. The identity object distinguishes registrations, because the same task may be
+     * registered again.
+     */
     private record Registered(JobTask task, Object identity) {}
 
     InMemoryJob(String name, NodeContext node, TaskThreads threads) {
@@ -81,7 +87,10 @@ final class InMemoryJob {
         });
     }
 
-    /** Removes the job because the node stops, and returns the real time that its run has to finish. */
+    /**
+     * Removes the job because the node is stopping, and returns how long its current run may take to finish, in real
+     * time.
+     */
     Duration withdraw() {
         registered = Optional.empty();
         rules.withdrawAll(JobOptions.DEFAULT_STOP_TIMEOUT, advanceNanos());
@@ -97,16 +106,16 @@ final class InMemoryJob {
         running.ifPresent(threads::stop);
     }
 
-    /** Without a quorum, a run loses its lease at once. */
+    /** Reevaluates the job after a quorum change. Without a quorum, a run loses its lease immediately. */
     void quorumChanged() {
         rules.leasesLost(time -> !node.hasQuorum());
         evaluate();
     }
 
     /**
-     * Returns the write for an operation.
+     * Returns the write that performs an operation.
      *
-     * @throws io.arewealive.core.records.RejectedException if it is not possible
+     * @throws io.arewealive.core.records.RejectedException if the operation is not possible
      */
     KvWrite writeFor(JobOperation operation) {
         return new KvWrite.All(new JobOperations(snapshot(), node.clock.instant())
@@ -135,7 +144,10 @@ final class InMemoryJob {
                 .map(deadline -> node.clock.at(evaluatedAt.plusNanos(deadline - nanos), this::evaluate));
     }
 
-    /** Returns the monotonic time of the rules, which follows the clock only during a run. */
+    /**
+     * Advances and returns the monotonic time for the rules. This time follows the manual clock during a run, and
+     * otherwise advances by {@link #EVALUATION_TIME}.
+     */
     private long advanceNanos() {
         Instant now = node.clock.instant();
         nanos += (isRunning() ? Duration.between(evaluatedAt, now) : EVALUATION_TIME).toNanos();

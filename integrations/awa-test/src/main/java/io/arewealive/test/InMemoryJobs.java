@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The jobs of an in-memory node. Callers hold the node's monitor, except for {@link #finish} and the methods of {@link Jobs}. */
+/**
+ * The jobs of an in-memory node. Callers must hold the node's monitor, except for {@link #finish} and the methods of
+ * {@link Jobs}.
+ */
 final class InMemoryJobs implements Jobs {
     private final NodeContext node;
     private final TaskThreads threads;
@@ -68,7 +71,7 @@ final class InMemoryJobs implements Jobs {
                         all.stream().flatMap(job -> job.runs().stream()).toList());
     }
 
-    /** Removes all jobs, and waits in real time for each run up to its stop timeout. */
+    /** Removes all jobs, and waits in real time until each run has finished or its stop timeout has expired. */
     void finish() {
         Map<InMemoryJob, Duration> timeouts =
                 node.compute(() -> jobs.values().stream().collect(Collectors.toMap(job -> job, InMemoryJob::withdraw)));

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs one leader task while this node is the leader. Callers hold the node's monitor. */
+/** Runs one leader task while this node is the leader. Callers must hold the node's monitor. */
 final class LeaderTaskRunner {
 
     private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
@@ -22,7 +22,11 @@ final class LeaderTaskRunner {
     private Instant started = Instant.MIN;
     private Duration retryDelay = FIRST_RETRY_DELAY;
 
-    /** @param resign gives the leadership up for the given time */
+    /**
+     * Creates a runner whose task has not started yet.
+     *
+     * @param resign gives up the leadership for the given duration
+     */
     LeaderTaskRunner(String name, LeaderTask task, NodeContext node, TaskThreads threads, Consumer<Duration> resign) {
         this.name = name;
         this.task = task;
@@ -48,7 +52,7 @@ final class LeaderTaskRunner {
     private void run(long token, Optional<Thread> previous) {
         try {
             if (previous.isPresent()) {
-                TaskThreads.join(previous.get()); // Leadership.resign does not wait for it
+                TaskThreads.join(previous.get()); // Leadership.resign does not wait for the previous task to exit
             }
             task.run(token);
             if (Thread.currentThread().isInterrupted() && node.read(() -> token == currentToken)) {
@@ -68,7 +72,7 @@ final class LeaderTaskRunner {
         if (token == currentToken) {
             forgetFailuresAfterLongRun();
             resign.accept(retryDelay);
-            Thread.interrupted(); // this thread has interrupted itself, and now notifies the listeners
+            Thread.interrupted(); // clear the interrupt from resign, because this thread calls the listeners next
             Duration doubled = retryDelay.multipliedBy(2);
             retryDelay = doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
         }

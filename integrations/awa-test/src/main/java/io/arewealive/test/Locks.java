@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The locks of an in-memory node. Callers hold the node's monitor; the objects that they receive are thread-safe. */
+/** The locks of an in-memory node. Callers must hold the node's monitor; the returned objects are thread-safe. */
 final class Locks {
 
     private final NodeContext node;
     private final Store store;
     private final Map<String, Object> holders = new HashMap<>();
-    /** The threads of the tasks whose locks are being renewed, by the fencing token. */
+    /** The threads of the tasks that hold an automatically renewed lock, by fencing token. */
     private final Map<Long, Thread> tasks = new HashMap<>();
 
     Locks(NodeContext node, Store store) {
@@ -42,7 +42,10 @@ final class Locks {
         return new LockAttempt.Acquired(lock);
     }
 
-    /** Acquires a lock for a task on the calling thread. It does not expire before {@link #interruptTasks}. */
+    /**
+     * Acquires a lock for a task that runs on the calling thread. The lock does not expire until
+     * {@link #interruptTasks} is called.
+     */
     LockAttempt attemptForTask(String name, Duration atMost) {
         LockAttempt attempt = attempt(name, atMost);
         attempt.acquired().ifPresent(lock -> {
@@ -52,7 +55,10 @@ final class Locks {
         return attempt;
     }
 
-    /** Returns whether the task on the calling thread has lost its lock, and clears its interruption if so. */
+    /**
+     * Unregisters the task on the calling thread. If the task has lost its lock, clears the thread's interrupt status
+     * and returns true.
+     */
     boolean endTask(ClusterLock lock) {
         boolean wasLost = tasks.remove(lock.token()) == null;
         if (wasLost) {
@@ -87,7 +93,7 @@ final class Locks {
         return () -> node.change(() -> holders.remove(name, holder));
     }
 
-    /** The time of a lock has the limits of a lease. */
+    /** Checks that a lock duration is within the limits of a lease, and returns it. */
     private static Duration validated(Duration time) {
         return new KvWrite.Grant(time).timeToLive();
     }

@@ -4,14 +4,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.TreeSet;
 
-/** A clock that moves only on request, and the timers that wait for it. Any thread may read the time; all else needs the node's monitor. */
+/**
+ * A clock that moves only on request, together with its timers. Any thread may read the time; all other methods require
+ * the node's monitor.
+ */
 final class ManualClock implements InstantSource {
 
     private final TreeSet<Timer> timers = new TreeSet<>();
     private volatile Instant now;
     private long lastTimer;
 
-    /** An action that waits for a time. Timers for the same time run in the order of their creation. */
+    /** An action that is scheduled for a point in time. Timers with the same time run in creation order. */
     record Timer(Instant time, long number, Runnable action) implements Comparable<Timer> {
         @Override
         public int compareTo(Timer other) {
@@ -39,7 +42,10 @@ final class ManualClock implements InstantSource {
         timers.remove(timer);
     }
 
-    /** Moves to the next timer and runs it. If none is due up to the target, moves to the target and returns false. */
+    /**
+     * Advances the clock to the next timer, runs that timer, and returns true. If no timer is due by the target time,
+     * advances to the target and returns false.
+     */
     boolean stepTowards(Instant target) {
         if (timers.isEmpty() || timers.first().time().isAfter(target)) {
             moveTo(target);
@@ -52,7 +58,10 @@ final class ManualClock implements InstantSource {
         return true;
     }
 
-    /** A job may have advanced the clock beyond the target of the call that runs it. */
+    /**
+     * Moves the clock forward, but never backward. A job may itself have advanced the clock beyond the target of the
+     * call that runs the job.
+     */
     private void moveTo(Instant time) {
         if (time.isAfter(now)) {
             now = time;

@@ -12,8 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of an in-memory node share. The monitor of this object guards the state of all of them. Code of the application never
- * runs under it: a change queues its notifications, and the thread that made the change delivers them afterwards, one at a time.
+ * The state that the parts of an in-memory node share. The monitor of this object guards the state of all parts.
+ * Application code never runs while the monitor is held: a change queues its notifications, and the thread that made
+ * the change delivers them afterward, one at a time.
  */
 final class NodeContext {
 
@@ -30,7 +31,7 @@ final class NodeContext {
         this.clock = new ManualClock(start);
     }
 
-    /** Makes a change under the monitor, and then delivers its notifications. */
+    /** Makes a change while holding the monitor, and then delivers the resulting notifications. */
     <T> T compute(Supplier<T> change) {
         T result;
         synchronized (this) {
@@ -41,7 +42,7 @@ final class NodeContext {
         return result;
     }
 
-    /** As {@link #compute}, without a result. */
+    /** Like {@link #compute}, but without a result. */
     void change(Runnable change) {
         compute(() -> {
             change.run();
@@ -53,7 +54,7 @@ final class NodeContext {
         return query.get();
     }
 
-    /** Waits in real time until the condition is met, and returns whether it is. */
+    /** Waits in real time until the condition is met. Returns false if the timeout expires first. */
     synchronized boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         while (!condition.getAsBoolean()) {
@@ -66,12 +67,12 @@ final class NodeContext {
         return true;
     }
 
-    /** Queues a call of a listener of the application. */
+    /** Queues a call to an application listener. */
     synchronized void notifyLater(Runnable call) {
         notifications.add(call);
     }
 
-    /** Returns whether no other thread has notifications to deliver. */
+    /** Returns true if no other thread has notifications left to deliver. */
     synchronized boolean isDelivered() {
         return deliveringThread == null ? notifications.isEmpty() : deliveringThread.equals(Thread.currentThread());
     }
@@ -101,7 +102,7 @@ final class NodeContext {
         notifyAll();
     }
 
-    /** Records and logs what code of the application has thrown. */
+    /** Records and logs an exception from application code. */
     void failed(String what, Throwable failure) {
         System.getLogger("io.arewealive").log(System.Logger.Level.ERROR, what + " failed", failure);
         synchronized (this) {

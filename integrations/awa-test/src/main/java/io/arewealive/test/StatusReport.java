@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/** Describes an in-memory node as a cluster of one node without a port. Callers hold the node's monitor. */
+/**
+ * Builds the status of an in-memory node, which appears as a single-node cluster without a port. Callers must hold the
+ * node's monitor.
+ */
 record StatusReport(NodeContext node, NodeId id, Instant start) {
 
     /** Returns the status without its sections. */

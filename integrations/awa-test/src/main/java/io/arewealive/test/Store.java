@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The key-value store of a real node, whose leases expire by the manual clock. Callers hold the node's monitor. */
+/**
+ * Wraps the key-value state of a real node, and expires its leases by the manual clock. Callers must hold the node's
+ * monitor.
+ */
 final class Store {
     /** The default of {@code awa.kv.max-bytes}. */
     static final long MAX_BYTES = 16 << 20;
@@ -24,7 +27,7 @@ final class Store {
     private final KvState state = new KvState();
     private final Map<Long, ManualClock.Timer> timers = new TreeMap<>();
 
-    /** What ends each lock when its lease expires. */
+    /** The action that releases each lock when its lease expires, by lease id. */
     private final Map<Long, Runnable> locks = new HashMap<>();
 
     Store(NodeContext node, Consumer<KvChange> changes) {
@@ -36,7 +39,7 @@ final class Store {
         return state;
     }
 
-    /** Applies a write completely, or not at all. */
+    /** Applies a write atomically. */
     CommandResult apply(KvWrite write, String author) {
         state.startTokensAfter(node.lastToken());
         CommandResult result = state.apply(write, context(author));
@@ -49,7 +52,7 @@ final class Store {
         return result;
     }
 
-    /** Grants the lease of a lock, and returns its number. */
+    /** Grants the lease for a lock, and returns the lease id. */
     long grantLock(Duration timeToLive, Runnable onExpiry) {
         CommandResult granted = apply(new KvWrite.Grant(timeToLive), KvKeys.ownAuthor(InMemoryAwa.NODE));
         if (!granted.isDone()) {
@@ -69,7 +72,7 @@ final class Store {
         return state.term(lease).isPresent();
     }
 
-    /** Gives a lease its full time. */
+    /** Starts or restarts the expiry timer of a lease with the lease's full duration. */
     void startTimer(long lease) {
         cancelTimer(lease);
         state.term(lease)
@@ -84,7 +87,10 @@ final class Store {
         }
     }
 
-    /** After a period without a quorum, ends the locks whose time is over, and gives each other lease its full time again. */
+    /**
+     * Called when the quorum returns. Expires the overdue locks, and restarts every lease that does not belong to a
+     * lock with its full duration.
+     */
     void resume() {
         new TreeMap<>(timers).forEach((lease, timer) -> {
             if (!locks.containsKey(lease)) {

@@ -15,7 +15,7 @@ final class TaskThreads {
     private final Set<Thread> stopped = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final NodeContext node;
 
-    /** Threads that are expected to end: jobs, and leader tasks that have been interrupted. */
+    /** The threads that are expected to exit: job threads, and the threads of interrupted leader tasks. */
     private final Set<Thread> ending = new HashSet<>();
 
     TaskThreads(NodeContext node) {
@@ -34,9 +34,12 @@ final class TaskThreads {
         ending.add(thread);
     }
 
-    /** Waits until all notifications are delivered and all threads that are expected to end have ended, except for the caller's. */
+    /**
+     * Waits until all notifications are delivered and all threads that are expected to exit have exited, except for the
+     * calling thread.
+     */
     void awaitIdle() {
-        boolean wasInterrupted = Thread.interrupted(); // a stopping application often closes on an interrupted thread
+        boolean wasInterrupted = Thread.interrupted(); // a stopping application often interrupts this thread
         try {
             for (Optional<Thread> next = nextEnding(); next.isPresent(); next = nextEnding()) {
                 join(next.get());
@@ -74,13 +77,16 @@ final class TaskThreads {
         }
     }
 
-    /** Interrupts a task for good, because its leadership or its run has ended. */
+    /** Interrupts a task and marks it as stopped, because its leadership is lost or its job run must stop. */
     void stop(Thread thread) {
         stopped.add(thread);
         thread.interrupt();
     }
 
-    /** Restores that interruption of the calling thread, which the loss of a lock has cleared. */
+    /**
+     * Interrupts the calling thread again if {@link #stop} was called for it. The handling of a lost lock clears the
+     * interrupt status, and must not hide that stop.
+     */
     void restoreStop() {
         if (stopped.contains(Thread.currentThread())) {
             Thread.currentThread().interrupt();
