@@ -8,9 +8,9 @@ import java.util.OptionalDouble;
 /**
  * The availability of a node, package or service in a period.
  *
- * @param percent the percentage of the known time in which it was available, 0 to 100; empty if nothing is known
+ * @param percent the available time as a percentage of the known time, 0 to 100; empty if nothing is known
  * @param down the known downtime
- * @param unknown the time for which its state is unknown
+ * @param unknown the time during which the state is unknown
  */
 record Availability(OptionalDouble percent, Duration down, Duration unknown) {
 
@@ -20,9 +20,9 @@ record Availability(OptionalDouble percent, Duration down, Duration unknown) {
      * Calculates the availability.
      *
      * @param whole the period
-     * @param unknown the times without information; may overlap each other and the other times
-     * @param excluded the times that count neither as available nor as unavailable
-     * @param outages the times in which it was unavailable
+     * @param unknown the spans without information; they may overlap each other and the other spans
+     * @param excluded the spans that count neither as available nor as unavailable
+     * @param outages the spans of downtime
      */
     static Availability of(Span whole, List<Span> unknown, List<Span> excluded, List<Span> outages) {
         List<Span> notCounted = within(whole, unknown);

@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * The current placement of a package or leadership.
  *
- * @param isPackage whether it is a package; otherwise it is a leadership
+ * @param isPackage true for a package, false for a leadership
  * @param name the name of the package or leadership
- * @param node the name of the node that holds it; empty if none does
- * @param isStopped whether it is stopped on purpose
+ * @param node the name of the node that holds the package or leadership; empty if no node does
+ * @param isStopped true if the package or leadership was stopped on purpose
  */
 public record CurrentPlacement(boolean isPackage, String name, Optional<String> node, boolean isStopped) {
 

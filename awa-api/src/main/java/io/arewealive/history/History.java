@@ -16,15 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The availability of nodes, and the placement of packages and leaderships, as derived from the cluster's events. A state that no node
- * observed is unknown, never up.
+ * The availability of nodes, and the placement of packages and leaderships, as derived from the cluster events. Time
+ * that no node observed counts as unknown, never as up.
  *
- * @param asked the requested start
- * @param known the actual start: the first event that is still available, if that is later
- * @param until the end
- * @param unwatched the times without a leader, when nothing was observed
- * @param nodes the nodes of the table, ordered by name. The history of a node includes the deleted nodes that had its name
- * @param places packages, leaderships, services and checks
+ * @param asked the requested start of the history
+ * @param known the actual start: the requested start, or the time of the oldest available event if that is later
+ * @param until the end of the history
+ * @param unwatched the periods in which nothing was observed, because there was no Raft leader or events were lost
+ * @param nodes the histories of the nodes in the node table, ordered by name. A node's history includes deleted nodes
+ *     with the same name
+ * @param places the histories of packages, leaderships, services and checks
  */
 public record History(
         Instant asked,
@@ -66,7 +67,7 @@ public record History(
         List<PlacementHistory> all = new ArrayList<>(places);
         some.forEach(each -> {
             List<Span> notKnown = new ArrayList<>(unwatched);
-            if (each.kind().equals(MonitoredTarget.CHECK)) { // only its own node runs the check
+            if (each.kind().equals(MonitoredTarget.CHECK)) { // a check is unknown while its node is down
                 nodes.stream()
                         .filter(node -> node.name().equals(each.host()))
                         .flatMap(node -> node.outages().stream())
@@ -89,9 +90,10 @@ public record History(
      *
      * @param asked the requested start
      * @param until when the events and the nodes were read
-     * @param events the cluster's events since the requested start, in ascending order, preceded by earlier ones if available
-     * @param nodes the current nodes of the table
-     * @param blindSince since when there has been no leader, if there is none now
+     * @param events the cluster events since the requested start, in ascending order, preceded by earlier events if
+     *     available
+     * @param nodes the current nodes of the node table
+     * @param blindSince the start of the current period without a Raft leader; empty if there is a leader
      */
     public static History of(
             Instant asked, Instant until, List<Event> events, List<NodeStatus> nodes, Optional<Instant> blindSince) {
@@ -119,7 +121,10 @@ public record History(
         return new History(asked, known, until, unwatched, histories, List.of());
     }
 
-    /** Puts the events of deleted nodes with the same name first. A renamed node does not inherit events from its own lifetime. */
+    /**
+     * Prepends the events of deleted nodes with the same name to a node's own events. Only events before the node's
+     * first event are included, so that a renamed node does not inherit events that overlap its own lifetime.
+     */
     private static List<Event> withPredecessors(List<Event> own, List<Event> ofName) {
         long first = own.isEmpty() ? Long.MIN_VALUE : own.get(0).number();
         return Stream.concat(ofName.stream().filter(event -> event.number() < first), own.stream())
@@ -132,14 +137,15 @@ public record History(
         }
     }
 
-    /** Returns the time without a leader, or with lost events, that an event reports. */
+    /** Returns the unobserved period that an event reports: a period without a Raft leader, or a gap of lost events. */
     private static Optional<Span> unwatched(Event event, List<Event> events) {
-        if (event.type() == EventType.QUORUM) { // "from" of a restore describes the backup
+        if (event.type() == EventType.QUORUM) { // a restore event also has "from", but for the backup
             return EventTimes.detail(event, "from")
                     .flatMap(from -> EventTimes.detail(event, "to")
                             .map(to -> new Span(EventTimes.gapStart(from, to, events), to)));
         }
-        // An event of an unknown type is none of those from which the history is derived.
+        // A RESYNC event with the detail "type" is a placeholder for an event of an unknown type. The history does not
+        // depend on such events, so the placeholder is not a gap.
         if (event.type() != EventType.RESYNC || event.details().containsKey("type")) {
             return Optional.empty();
         }

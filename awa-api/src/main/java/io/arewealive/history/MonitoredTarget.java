@@ -11,11 +11,11 @@ import java.util.Optional;
  * A monitored service or scheduled check and its current state.
  *
  * @param kind {@code service} or {@code check}
- * @param type the type of its events
- * @param name the subject of its events
- * @param host where it runs
- * @param code its current state
- * @param first since when it has been monitored; empty if unknown
+ * @param type the type of the target's events
+ * @param name the subject of the target's events
+ * @param host where the target runs
+ * @param code the current state
+ * @param first when monitoring of the target began; empty if unknown
  */
 public record MonitoredTarget(
         String kind, EventType type, String name, String host, StateCode code, Optional<Instant> first) {

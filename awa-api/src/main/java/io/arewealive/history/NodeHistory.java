@@ -9,14 +9,14 @@ import java.util.OptionalDouble;
 /**
  * The availability of one node.
  *
- * @param id the id of the node
- * @param name the name of the node
- * @param since the start of its history: that of the whole history, or the time when the node was added to the table
- * @param availability the percentage of the known time in which it was online, 0 to 100; empty if nothing is known
+ * @param id the node id
+ * @param name the node name
+ * @param since the start of the whole history, or the time when the node was added to the table if that is later
+ * @param availability the online time as a percentage of the known time, 0 to 100; empty if nothing is known
  * @param down the known downtime
- * @param unknown the time for which its state is unknown
+ * @param unknown the total time during which the node's state is unknown
  * @param outages all outages in ascending order
- * @param unobserved the periods in which its state is unknown; they may overlap
+ * @param unobserved the periods in which the node's state is unknown; they may overlap
  */
 public record NodeHistory(
         NodeId id,

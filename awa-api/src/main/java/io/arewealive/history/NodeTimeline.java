@@ -25,7 +25,7 @@ final class NodeTimeline {
     private Instant downSince;
     private String reason = "";
 
-    /** Whether the row was deleted, and the name has not been online since. */
+    /** True if the node's row was deleted, and no node with this name has been online since. */
     private boolean isBetweenRows;
 
     NodeTimeline(NodeStatus node, Span window, List<Span> unwatched) {
@@ -37,7 +37,11 @@ final class NodeTimeline {
         this.downSince = window.from();
     }
 
-    /** @param events the events of this node, and of the deleted nodes that had its name */
+    /**
+     * Returns the history of the node.
+     *
+     * @param events the events of this node, and of deleted nodes with the same name
+     */
     NodeHistory of(List<Event> events) {
         events.forEach(this::follow);
         end();
@@ -71,7 +75,10 @@ final class NodeTimeline {
         }
     }
 
-    /** Until the name is online again, it counts as down after a lost instance, and otherwise as unknown. */
+    /**
+     * Handles the deletion of the node's row. Until a node with this name is online again, the time counts as downtime
+     * if the instance was lost, and otherwise as unknown.
+     */
     private void deleted(Event event) {
         String turnover = event.details().getOrDefault("turnover", "");
         if (turnover.equals("LOST")) {
@@ -81,7 +88,7 @@ final class NodeTimeline {
                     EventTimes.detail(event, "away").orElse(event.time()),
                     event.details().getOrDefault("reason", ""));
         } else if (!turnover.isEmpty() && state.equals(NodeState.LEFT.word())) {
-            state = UNKNOWN; // a deployment or a scale-down, which is no outage
+            state = UNKNOWN; // a deployment or scale-down is not an outage
             at = downSince;
         } else if (!state.equals(UNKNOWN)) {
             if (isDown(state)) {
@@ -111,7 +118,7 @@ final class NodeTimeline {
         }
     }
 
-    /** Sets the initial state from the previous state in the first event. */
+    /** Sets the initial state to the previous state that the first event reports. */
     private void begins(String from, Instant away) {
         state = from;
         if (isDown(from)) {
@@ -142,7 +149,7 @@ final class NodeTimeline {
         reason = why;
     }
 
-    /** Completes the history with the current state of the node, if no event reported it. */
+    /** Completes the history with the node's current state, if no event has reported that state. */
     private void end() {
         String now = node.state().word();
         if (state.isEmpty() && isDown(now)) {

@@ -4,7 +4,7 @@ package io.arewealive.history;
  * A period in which a node was not online.
  *
  * @param span the period
- * @param over whether it has ended
+ * @param over false if the outage is still ongoing
  * @param reason the cause
  */
 public record Outage(Span span, boolean over, String reason) {}

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The placements of a package or leadership, or the states of a service or check.
+ * The placement history of a package or leadership, or the state history of a service or check. A service or check
+ * counts as placed while it is running.
  *
  * @param kind {@code package}, {@code leadership}, {@code service} or {@code check}
- * @param name its name
- * @param since the start of its history: that of the whole history, or its first known state
- * @param availability the percentage of the known time in which a node held it, 0 to 100, excluding the time in which it was stopped on
- *     purpose; empty if nothing is known
- * @param down the known time in which no node held it although one should have
- * @param unknown the time for which its placement is unknown
+ * @param name the name of the package, leadership, service or check
+ * @param since the start of the whole history, or the time of the first known state if that is later
+ * @param availability the time placed on a node as a percentage of the known time, 0 to 100, excluding intentional
+ *     stops; empty if nothing is known
+ * @param down the known time without a placement, excluding intentional stops
+ * @param unknown the time during which the placement is unknown
  * @param periods all periods in ascending order
  */
 public record PlacementHistory(
@@ -31,19 +32,25 @@ public record PlacementHistory(
         periods = List.copyOf(periods);
     }
 
-    /** Returns whether it is a service or a check. These do not move, so only the times in which they did not run are relevant. */
+    /**
+     * Returns true for a service or a check. Services and checks do not move, so only the periods in which they did not
+     * run are relevant.
+     */
     public boolean isService() {
         return kind.equals(MonitoredTarget.SERVICE) || kind.equals(MonitoredTarget.CHECK);
     }
 
-    /** Returns the number of periods in which no node held it. */
+    /** Returns the number of periods without a placement, excluding intentional stops. */
     public long outages() {
         return periods.stream()
                 .filter(stay -> stay.place() == PlacementPeriod.Place.NOWHERE)
                 .count();
     }
 
-    /** Derives the availability from the periods. Those in which it was stopped on purpose do not count. */
+    /**
+     * Creates a history, and derives its availability from the periods. Intentional stops count neither as uptime nor
+     * as downtime.
+     */
     static PlacementHistory of(
             String kind, String name, Span whole, List<Span> unknown, List<PlacementPeriod> periods) {
         var availability = Availability.of(

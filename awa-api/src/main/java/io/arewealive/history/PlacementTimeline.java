@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives the placements of a package or leadership from the events. No event reports that a killed node lost it; in that case the
- * placement ended when the node went down.
+ * Derives the placement history of a package or leadership from the events. No event reports that a killed node has
+ * lost a package or leadership, so such a placement is taken to end when the node went down.
  */
 final class PlacementTimeline {
 
@@ -23,7 +23,11 @@ final class PlacementTimeline {
     private Optional<PlacementPeriod> now = Optional.empty();
     private boolean isFirst = true;
 
-    /** @param outages the outages of each node, by its name */
+    /**
+     * Creates a timeline for one package or leadership.
+     *
+     * @param outages the outages of each node, by node name
+     */
     PlacementTimeline(CurrentPlacement placement, Span window, Map<String, List<Outage>> outages) {
         this.placement = placement;
         this.window = window;
@@ -49,7 +53,7 @@ final class PlacementTimeline {
                 placement.kind(), placement.name(), new Span(since, window.to()), unwatched, periods);
     }
 
-    /** Handles an election: another node holds it, or the same node was elected again. */
+    /** Handles an election, in which either another node or the same node was elected. */
     private void elected(Event event) {
         String before = event.details().getOrDefault("before", "");
         if (isFirst && !before.isEmpty()) {
@@ -79,7 +83,10 @@ final class PlacementTimeline {
         }
     }
 
-    /** Ends the current placement, whose end was not reported. The node may have gone down before. */
+    /**
+     * Closes the current placement, for which no event reported an end. The placement ends at the given time, or
+     * earlier if its node went down before that time.
+     */
     private void endPlacement(Instant time) {
         Optional<PlacementPeriod> had = now.filter(stay -> stay.place() == Place.SOMEWHERE);
         if (had.isPresent()) {
@@ -115,7 +122,7 @@ final class PlacementTimeline {
         });
     }
 
-    /** Completes the history with the current placement, if no event reported it. */
+    /** Completes the history with the current placement, if no event has reported that placement. */
     private void end() {
         if (now.isEmpty()) {
             placement

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Derives the states of a service or check from the events. Each event also contains the previous state. */
+/** Derives the state history of a service or check from the events. Each event also contains the previous state. */
 final class ServiceTimeline {
 
     private static final String CODE = "code";
@@ -32,15 +32,13 @@ final class ServiceTimeline {
 
     PlacementHistory of(List<Event> events, List<Span> unwatched) {
         Instant begin = target.first().filter(window.from()::isBefore).orElse(window.from());
+        // Skip events from before the target was first monitored. They belong to an earlier target with the same name.
         List<Event> mine = events.stream()
                 .filter(event -> event.type() == target.type()
                         && event.subject().equals(target.name())
                         && event.details().containsKey(CODE)
                         && (target.first().isEmpty()
-                                || !event.time()
-                                        .isBefore(target.first().get().minus(MAX_CLOCK_DIFFERENCE)))) // belongs to an
-                // earlier one of this
-                // name
+                                || !event.time().isBefore(target.first().get().minus(MAX_CLOCK_DIFFERENCE))))
                 .toList();
         since = begin;
         Map<String, String> before = Map.of();
@@ -59,7 +57,10 @@ final class ServiceTimeline {
         return PlacementHistory.of(target.kind(), target.name(), new Span(begin, window.to()), notKnown, periods);
     }
 
-    /** Adds the period that ends here. A period with a cause that raises no alert counts as stopped on purpose. */
+    /**
+     * Adds the period that ends at the given time. If the state has a known cause, which raises no alert, the period
+     * counts as an intentional stop.
+     */
     private void end(Instant time, boolean over, String code, Map<String, String> details) {
         Span span = new Span(since, time).within(window);
         since = time.isAfter(since) ? time : since;

@@ -9,12 +9,12 @@ import java.util.List;
 /**
  * A period of time.
  *
- * @param from the beginning
- * @param to the end, not before the beginning
+ * @param from the start
+ * @param to the end, which is never before the start
  */
 public record Span(Instant from, Instant to) {
 
-    /** Corrects an end before the beginning, which clock differences can cause. */
+    /** Moves an end that is before the start up to the start. Clock differences between nodes can cause such an end. */
     public Span {
         to = to.isBefore(from) ? from : to;
     }

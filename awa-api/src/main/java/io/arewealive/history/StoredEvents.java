@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what {@link History#of} needs from the events that a node has stored. */
+/** Reads the input of {@link History#of} from the events that a node has stored. */
 public final class StoredEvents {
 
     private static final int MAX_EVENTS_PER_READ = 5_000;
@@ -18,7 +18,7 @@ public final class StoredEvents {
 
     private StoredEvents() {}
 
-    /** Returns the cluster's events since a time, preceded by the last one before it, if any. */
+    /** Returns the cluster events since the given time, preceded by the last earlier event, if any. */
     public static List<Event> since(Events events, Instant asked) {
         long low = 0;
         long high = events.last(EventStream.CLUSTER);
@@ -41,9 +41,10 @@ public final class StoredEvents {
     }
 
     /**
-     * Returns since when there has been no quorum. If the node no longer knows, this is the time of the last event of the cluster.
+     * Returns when the quorum was lost. If the node's local events do not go back that far, returns the time of the
+     * last cluster event.
      *
-     * @param events the latest events of the cluster, in ascending order
+     * @param events the latest cluster events, in ascending order
      * @return empty if there is a quorum
      */
     public static Optional<Instant> withoutQuorumSince(Events stored, ClusterStatus status, List<Event> events) {

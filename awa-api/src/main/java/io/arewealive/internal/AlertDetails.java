@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 /**
  * The details of an event that reports that an alert was raised or cleared.
  *
- * @param code the code of its problem, as a word
- * @param severity that of the alert, which the event may lack
- * @param subject that of its problem
- * @param endReason why it was cleared; empty if it is raised
- * @param announcedBy the type of another event that has already reported this, or {@link #LOCAL}; the event is then information
+ * @param code the code of the alert's problem, as a word
+ * @param severity the severity of the alert, which may differ from the severity of the event
+ * @param subject the subject of the alert's problem
+ * @param endReason why the alert was cleared; empty if it is raised
+ * @param announcedBy the type of an earlier event that has already reported this change, or {@link #LOCAL}; if present,
+ *     this event is only informational
  */
 public record AlertDetails(
         String id,
@@ -25,10 +26,10 @@ public record AlertDetails(
         Optional<String> endReason,
         Optional<String> announcedBy) {
 
-    /** Stands for a local event of the node that has the problem. */
+    /** The value of {@code announcedBy} if a local event on the affected node has already reported the change. */
     public static final String LOCAL = "local";
 
-    /** Returns the details of an event; empty if it is no transition of an alert. */
+    /** Returns the alert details of an event, or empty if the event neither raises nor clears an alert. */
     public static Optional<AlertDetails> of(Event event) {
         Map<String, String> details = event.details();
         return Optional.ofNullable(details.get("alert"))
@@ -50,7 +51,7 @@ public record AlertDetails(
         return endReason.isEmpty();
     }
 
-    /** Returns these details together with others. */
+    /** Returns a map of event details that contains the given entries and these alert details. */
     public Map<String, String> with(Map<String, String> others) {
         Map<String, String> details = new TreeMap<>(others);
         details.put("alert", id);

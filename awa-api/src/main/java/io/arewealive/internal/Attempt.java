@@ -6,30 +6,34 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One attempt to run a due time.
+ * One attempt to execute a scheduled run of a job.
  *
- * @param number counts from 1
+ * @param number the attempt number, starting at 1
  * @param retries how many of the job's retries are used up
- * @param repeatAt when another attempt follows. During the run, that applies if its node is lost, so that any node can act on it
+ * @param repeatAt when the next attempt is due; empty if none follows. While this attempt is running, the value applies
+ *     if its node is lost, and is recorded in advance so that any node can start the rerun
  */
 public record Attempt(int number, int retries, Optional<Instant> repeatAt) {
     /** The first attempt, before it begins. */
     public static final Attempt FIRST = new Attempt(1, 0, Optional.empty());
 
-    /** Limits the damage of a run that crashes its instance. */
+    /** The maximum number of reruns after a lost instance. It limits the damage of a run that crashes its instance. */
     private static final int MAX_RERUNS = 10;
 
     private static final int MAX_DOUBLINGS = 5;
 
-    /** Returns this attempt as it begins. */
+    /**
+     * Returns this attempt in its running state. If the job is rerun when its instance is lost, the result already
+     * schedules that rerun.
+     */
     public Attempt begun(JobOptions options, Instant now) {
         return repeatedAt(Optional.of(now).filter(time -> options.isRerunIfLost() && number - retries <= MAX_RERUNS));
     }
 
     /**
-     * Returns this attempt after its task has ended.
+     * Returns this attempt after its task has finished, with the time of the retry or rerun if one follows.
      *
-     * @param isStopping whether the job was removed from its node meanwhile, which may have caused an exception
+     * @param isStopping true if the job was removed from its node during the run, which may have caused the exception
      */
     public Attempt ended(
             JobOptions options,
@@ -49,12 +53,12 @@ public record Attempt(int number, int retries, Optional<Instant> repeatAt) {
                 : repeatedAt(Optional.empty());
     }
 
-    /** Returns a copy with another time for the next attempt. */
+    /** Returns a copy with a different time for the next attempt. */
     public Attempt repeatedAt(Optional<Instant> time) {
         return new Attempt(number, retries, time);
     }
 
-    /** Returns the next attempt for this due time, if there is one. */
+    /** Returns the next attempt of the run with this due time, if there is one. */
     public Optional<NextRun> repetition(Instant due) {
         return repeatAt.map(time -> new NextRun(time, due, new Attempt(number + 1, retries, Optional.empty())));
     }

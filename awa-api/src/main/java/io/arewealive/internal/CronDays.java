@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The dates that match the day and the weekday of a cron expression. */
+/** Parses the day and weekday fields of a cron expression into a predicate on dates. */
 final class CronDays {
     private static final Pattern BEFORE_LAST_DAY = Pattern.compile("\\d*L(?:-(\\d{1,2}))?");
     private static final Pattern NEAREST_WEEKDAY = Pattern.compile("(L|\\d+)W");
@@ -17,7 +17,10 @@ final class CronDays {
 
     private CronDays() {}
 
-    /** In a crontab either field is sufficient, unless one of them begins with an asterisk. */
+    /**
+     * Parses the fields by crontab rules: a date matches if either field matches. If one of the fields begins with an
+     * asterisk, both must match.
+     */
     static Predicate<LocalDate> ofCrontab(String day, String weekday) {
         Predicate<LocalDate> weekdays = anyOf(weekday, CronDays::weekdaysFromSunday);
         return day.startsWith("*") || weekday.startsWith("*")
@@ -25,13 +28,19 @@ final class CronDays {
                 : days(day).or(weekdays);
     }
 
-    /** In Spring both fields must match, and days can be relative. */
+    /**
+     * Parses the fields by Spring's rules: both fields must match, and days can be relative, such as {@code L} for the
+     * last day of the month.
+     */
     static Predicate<LocalDate> ofSpring(String day, String weekday) {
         return anyOf(day.equals("?") ? "*" : day, CronDays::springDay)
                 .and(anyOf(weekday.equals("?") ? "*" : weekday, CronDays::springWeekday));
     }
 
-    /** Returns whether earlier versions, which counted weekdays from Sunday and ignored relative days in lists, chose other days than Spring. */
+    /**
+     * Returns true if earlier AWA versions chose different days for these fields than Spring's rules do. Those versions
+     * counted weekdays from Sunday, and ignored relative days in lists.
+     */
     static boolean haveChanged(String day, String weekday) {
         Predicate<LocalDate> before =
                 anyOf(weekday, part -> part.matches(".*[L#?].*") ? springWeekday(part) : weekdaysFromSunday(part));
@@ -77,7 +86,10 @@ final class CronDays {
         };
     }
 
-    /** Spring's week begins on Monday, but Sunday can begin a range. The first two cases are not Spring's; earlier versions accepted them. */
+    /**
+     * Parses one element of Spring's weekday field. Spring's week begins on Monday, but Sunday can begin a range. The
+     * first two cases are not valid in Spring, and are accepted for compatibility with earlier AWA versions.
+     */
     private static Predicate<LocalDate> springWeekday(String part) {
         if (part.equals("?")) {
             return date -> false;

@@ -19,7 +19,10 @@ final class CronExpression {
             "@MIDNIGHT", "0 0 0 * * *",
             "@HOURLY", "0 0 * * * *");
 
-    /** Every date that exists falls on every weekday within so many years. */
+    /**
+     * The number of years to search for a matching date. Within this many years, every calendar date falls on every
+     * weekday.
+     */
     private static final int MAX_YEARS = 40;
 
     private final String[] fields;
@@ -46,7 +49,11 @@ final class CronExpression {
         keepsInterval = isPeriodic(fields[1]) || isPeriodic(fields[2]) || (!isCrontab && hours.cardinality() == 24);
     }
 
-    /** @throws IllegalArgumentException if the expression is invalid, or never due */
+    /**
+     * Parses an expression, or a macro such as {@code @daily}.
+     *
+     * @throws IllegalArgumentException if the expression is invalid or never matches
+     */
     static CronExpression parse(String text) {
         String upperCase = text.strip().toUpperCase(Locale.ROOT);
         CronExpression expression;
@@ -68,7 +75,10 @@ final class CronExpression {
         return field.startsWith("*") || field.startsWith("/") || (!isCrontab && field.startsWith("0/"));
     }
 
-    /** Returns whether the job is due every few minutes or hours, and not at a time of the day. */
+    /**
+     * Returns true if the expression describes an interval, such as every few minutes or hours, rather than fixed times
+     * of day.
+     */
     boolean keepsInterval() {
         return keepsInterval;
     }
@@ -77,7 +87,7 @@ final class CronExpression {
         return !isCrontab && (CronDays.haveChanged(fields[3], fields[5]) || CronField.MONTH.wrapsAround(fields[4]));
     }
 
-    /** Returns the first matching time from this one on, which is a whole second. */
+    /** Returns the first matching time at or after {@code from}, which must be a whole second. */
     LocalDateTime firstMatch(LocalDateTime from) {
         LocalDateTime time = from;
         while (true) {

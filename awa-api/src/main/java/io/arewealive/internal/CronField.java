@@ -17,7 +17,10 @@ enum CronField {
     /** Sunday is both 0 and 7. */
     WEEKDAY(0, 7, "MON TUE WED THU FRI SAT SUN");
 
-    /** Further steps and separators at the end are ignored, because earlier versions accepted them. */
+    /**
+     * Matches a value or range with an optional step. Additional steps and trailing hyphens are ignored, for
+     * compatibility with earlier AWA versions.
+     */
     private static final Pattern RANGE =
             Pattern.compile("(?:\\*|(?=/)|([+\\w]+)(?:-([+\\w]+))?)(?:/(\\+?\\d{1,9})(?:/.*)?)?-*");
 
@@ -31,7 +34,10 @@ enum CronField {
         this.names = names;
     }
 
-    /** Returns the values of a list of ranges. In the fields of the date, a range may wrap around, as in {@code FRI-MON}. */
+    /**
+     * Returns the values of a comma-separated list of ranges. In the day, month and weekday fields, a range may wrap
+     * around, as in {@code FRI-MON}.
+     */
     BitSet parse(String list) {
         var values = new BitSet();
         for (String part : list.split(",", -1)) {

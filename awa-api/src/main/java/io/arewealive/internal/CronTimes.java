@@ -7,7 +7,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 
-/** The due times of a cron expression in a time zone; {@link io.arewealive.failover.Schedule.Cron} has the rules for clock changes. */
+/**
+ * The due times of a cron expression in a time zone. {@link io.arewealive.failover.Schedule.Cron} documents the rules
+ * for clock changes, such as daylight saving time.
+ */
 record CronTimes(String text, CronExpression expression, ZoneId zone) implements DueTimes {
     private static final int MAX_CLOCK_CHANGES = 200;
 
@@ -22,7 +25,10 @@ record CronTimes(String text, CronExpression expression, ZoneId zone) implements
         return expression.hasChangedDays();
     }
 
-    /** A repeated hour matches twice, and a skipped one does not match, unless the expression has no other times. */
+    /**
+     * Returns the next match of an interval expression. At a clock change, a repeated hour matches twice and a skipped
+     * hour does not match. If all times of the expression are skipped, falls back to {@link #oncePerLocalTime}.
+     */
     private Instant atAnyOffset(Instant start) {
         Instant from = start;
         for (int i = 0; i < MAX_CLOCK_CHANGES; i++) {
@@ -38,7 +44,10 @@ record CronTimes(String text, CronExpression expression, ZoneId zone) implements
         return oncePerLocalTime(start);
     }
 
-    /** A repeated time counts at its first occurrence, and a skipped one when the gap ends. */
+    /**
+     * Returns the next match of a time-of-day expression. At a clock change, a repeated local time matches only at its
+     * first occurrence, and a skipped local time matches at the end of the gap.
+     */
     private Instant oncePerLocalTime(Instant from) {
         LocalDateTime local = LocalDateTime.ofInstant(from.minusSeconds(1), zone);
         while (true) {

@@ -7,7 +7,10 @@ import io.arewealive.failover.Failover;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 
-/** Lets AWA's own implementations define the current names only. In {@link Failover} the former ones stay abstract, because users implement them. */
+/**
+ * Lets AWA's own implementations of {@link Failover} define only the current method names. The deprecated methods stay
+ * abstract in {@link Failover}, because users implement them.
+ */
 public interface CurrentFailover extends Failover {
     @Override
     Registration addHook(String name, String leadership, Driver hook);

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/** The due times of a job. All nodes compute the same ones. Immutable. */
+/** The due times of a job, which are the times of its scheduled runs. All nodes compute the same times. Immutable. */
 public sealed interface DueTimes permits CronTimes, IntervalTimes {
     /** Returns the schedule as operators see it, and as it is stored. */
     String text();
@@ -16,12 +16,12 @@ public sealed interface DueTimes permits CronTimes, IntervalTimes {
     /** Returns the first due time after this moment. */
     Instant after(Instant moment);
 
-    /** Returns whether the next due time counts from the end of a run. */
+    /** Returns true if the next due time is measured from the end of the previous run. */
     default boolean isFixedDelay() {
         return false;
     }
 
-    /** Returns whether earlier versions of AWA chose other days for this schedule. */
+    /** Returns true if earlier AWA versions chose different days for this schedule. */
     default boolean hasChangedDays() {
         return false;
     }
@@ -29,7 +29,8 @@ public sealed interface DueTimes permits CronTimes, IntervalTimes {
     /**
      * Returns the due times of a schedule.
      *
-     * @throws IllegalArgumentException if a cron expression is invalid, never due, or combined with a fixed delay
+     * @throws IllegalArgumentException if a cron expression is invalid, never matches, or is combined with a fixed
+     *     delay
      */
     static DueTimes of(Schedule schedule, JobOptions options) {
         if (!(schedule instanceof Schedule.Cron cron)) {
@@ -42,7 +43,7 @@ public sealed interface DueTimes permits CronTimes, IntervalTimes {
         return new CronTimes(cron.toString(), CronExpression.parse(cron.expression()), cron.zone());
     }
 
-    /** Reads a {@link #text}; empty if this version or this JVM cannot evaluate it. */
+    /** Parses a {@link #text}. Returns empty if this AWA version or this JVM cannot evaluate the schedule. */
     static Optional<DueTimes> parse(String text) {
         boolean isDelay = text.endsWith(IntervalTimes.DELAY_SUFFIX);
         String interval = text.replace(IntervalTimes.RATE_PREFIX, "").replace(IntervalTimes.DELAY_SUFFIX, "");
@@ -57,7 +58,10 @@ public sealed interface DueTimes permits CronTimes, IntervalTimes {
         }
     }
 
-    /** Returns whether two {@link #text}s differ at most in the name of their zone, as with UTC and Etc/UTC on different hosts. */
+    /**
+     * Returns true if two {@link #text}s are equal, or differ only in the name of an equivalent time zone, such as UTC
+     * and Etc/UTC on different hosts.
+     */
     static boolean isSame(String one, String other) {
         return one.equals(other)
                 || (one.regionMatches(0, other, 0, Math.max(one.lastIndexOf(' '), other.lastIndexOf(' ')) + 1)

@@ -10,12 +10,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads times from the details of events. Stored events never change, and one key has different meanings in different events. */
+/**
+ * Reads times from the details of events. A detail cannot be assumed to be a time, because the same key has different
+ * meanings in different events, and stored events never change.
+ */
 public final class EventTimes {
 
     private EventTimes() {}
 
-    /** Returns the time in a detail; empty if the detail is missing, or is no time. */
+    /** Returns the time in a detail, or empty if the detail is missing or is not a time. */
     public static Optional<Instant> detail(Event event, String key) {
         try {
             return Optional.ofNullable(event.details().get(key)).map(Instant::parse);
@@ -25,8 +28,9 @@ public final class EventTimes {
     }
 
     /**
-     * Returns the start of a period without a leader. The reported start can be up to a minute early. Each event proves that there was a leader, so
-     * the period begins with the longest interval between the events inside it. The events after that interval belong to the new leader.
+     * Returns the corrected start of a period without a Raft leader. The reported start can be up to a minute too
+     * early. Each event proves that there was a leader, so the actual period starts with the longest gap between the
+     * events in the reported period. The events after that gap belong to the new leader.
      */
     public static Instant gapStart(Instant from, Instant to, List<Event> events) {
         List<Instant> times = Stream.concat(

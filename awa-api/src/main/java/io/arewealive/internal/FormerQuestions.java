@@ -9,8 +9,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Offers requests under their former names. */
-@SuppressWarnings("deprecation") // that is its purpose
+/** Adapts {@link Requests} to the deprecated {@link Questions} interface. */
+@SuppressWarnings("deprecation") // this class exists to implement the deprecated interface
 public record FormerQuestions(Requests requests) implements Questions {
     @Override
     public List<String> online() {

@@ -7,23 +7,26 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The wait of a management interface for a port or a name that something else holds. In a deployment, that is the previous instance, so the
- * wait raises an alarm only when it lasts longer than a deployment.
+ * Tracks how long a management interface has waited for a port or name that is in use. During a deployment the previous
+ * instance holds that port or name, so the wait becomes a warning only if it lasts longer than a deployment should.
  *
  * @param name the name of the interface, such as {@code snmp}
  * @param since when the wait began
  */
 public record InterfaceWait(String name, Instant since) {
 
-    /** The time between two attempts, and thus the longest time for which a released port does not answer. */
+    /**
+     * The interval between attempts to open the interface. It is also the longest time that a released port stays
+     * unanswered.
+     */
     public static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     private static final Duration WARN_AFTER = Duration.ofMinutes(15);
 
     /**
-     * Returns the wait as a problem.
+     * Returns the problem that reports this wait.
      *
-     * @param obstacle what is in use, and how to change that
+     * @param obstacle a message that states what is in use, and how to fix that
      */
     public Problem problem(String node, String obstacle, Instant now) {
         boolean isOverdue = Duration.between(since, now).compareTo(WARN_AFTER) >= 0;

@@ -1,6 +1,9 @@
 package io.arewealive.internal;
 
-/** Why a node interrupts a run. The run then counts as failed even if its task returns, because it may have left work undone. */
+/**
+ * The reason why a node interrupts a job run. An interrupted run counts as failed even if its task returns normally,
+ * because the task may have left work undone.
+ */
 public enum Interruption {
     LEASE_LOST("it lost its lease and was interrupted"),
     STOPPED("it did not finish before its instance stopped, and was interrupted"),
@@ -12,7 +15,7 @@ public enum Interruption {
         this.text = text;
     }
 
-    /** Returns what has happened. */
+    /** Returns a description of the interruption. */
     public String text() {
         return text;
     }

@@ -4,7 +4,10 @@ import io.arewealive.failover.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The multiples of an interval since the beginning of 1970, or a delay after each run. */
+/**
+ * The due times of an interval schedule: the multiples of the interval since 1970-01-01T00:00:00Z, or a fixed delay
+ * after each run.
+ */
 record IntervalTimes(Duration interval, boolean isFixedDelay) implements DueTimes {
     static final String RATE_PREFIX = "every ";
     static final String DELAY_SUFFIX = " after each run";

@@ -5,12 +5,15 @@ import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobTask;
 import java.util.List;
 
-/** Prepares the task of a job for its runs. */
+/** Wraps the task of a job with its interceptors and context class loader. */
 public final class JobCalls {
 
     private JobCalls() {}
 
-    /** Returns a task that runs within the interceptors of the job, and with the context class loader that the calling thread has now. */
+    /**
+     * Returns a task that runs inside the job's interceptors, using the current context class loader of the calling
+     * thread.
+     */
     public static JobTask of(String name, JobOptions options, JobTask task) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         JobTask chain = chain(name, options.interceptors(), task);

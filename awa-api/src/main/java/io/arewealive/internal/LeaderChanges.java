@@ -2,7 +2,7 @@ package io.arewealive.internal;
 
 import io.arewealive.failover.LeadershipStatus;
 
-/** The text of leader changes, which real nodes and in-memory nodes share. */
+/** Creates the messages for leader changes, which real nodes and in-memory nodes share. */
 public final class LeaderChanges {
 
     private LeaderChanges() {}

@@ -5,7 +5,10 @@ import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 
-/** The record with the number of the cluster event up to which an operator has dismissed lost instances. */
+/**
+ * Reads and writes the key-value record that tracks dismissed lost instances. The record holds the number of the
+ * cluster event up to which an operator has dismissed the losses.
+ */
 public final class LossDismissal {
     /** The key of the record. */
     public static final String KEY = KvKeys.OWN + "dismissed-losses";
@@ -17,7 +20,7 @@ public final class LossDismissal {
         return new KvWrite.Set(KEY, KvValue.of(Long.toString(event)), 0);
     }
 
-    /** Returns the number of the event; 0 if the record cannot be read. */
+    /** Returns the event number in the record, or 0 if the record cannot be parsed. */
     public static long eventOf(KvEntry entry) {
         try {
             return Long.parseLong(entry.value().text());

@@ -6,19 +6,20 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * The run of a job that comes next.
+ * The next run of a job.
  *
- * @param at from when it may begin; the first of the due times that it makes up for
- * @param due the due time that the task sees
+ * @param at the earliest start time; if the run catches up on missed runs, this is the first missed due time
+ * @param due the due time that is passed to the task
  */
 public record NextRun(Instant at, Instant due, Attempt attempt) {
-    /** How late a run may start if the job skips missed due times. */
+    /** How late a run may start if the job skips missed runs. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     /**
-     * Returns the next run by the schedule.
+     * Returns the next run according to the schedule.
      *
-     * @param done up to when the due times count as done; with a fixed delay, when the last run ended
+     * @param done the time up to which all scheduled runs count as done; with a fixed delay, the time when the last run
+     *     finished
      */
     public static NextRun scheduled(DueTimes times, boolean catchesUp, Instant done, Instant now) {
         Instant first = times.after(done);
@@ -30,7 +31,10 @@ public record NextRun(Instant at, Instant due, Attempt attempt) {
         return new NextRun(inTime, inTime, Attempt.FIRST);
     }
 
-    /** Finds the last due time up to now by bisection, because millions may have been missed. */
+    /**
+     * Returns the last due time at or before {@code now}. Uses a binary search, because millions of due times may have
+     * been missed.
+     */
     private static Instant latest(DueTimes times, Instant first, Instant now) {
         Instant found = first;
         Instant limit = now;
@@ -44,10 +48,10 @@ public record NextRun(Instant at, Instant due, Attempt attempt) {
     }
 
     /**
-     * Chooses the next run. The attempts of one due time come before later due times. A request replaces an attempt that is not due yet,
-     * and is all that a paused job runs.
+     * Chooses the next run. A retry or rerun takes precedence over later scheduled runs. A run that an operator
+     * requested replaces an attempt that is not due yet. A paused job executes only requested runs.
      *
-     * @param requested when an operator asked for a run that has not begun
+     * @param requested the time of an operator's run request; empty if no request is pending
      */
     public static Optional<NextRun> choose(
             Optional<NextRun> scheduled,
@@ -61,7 +65,10 @@ public record NextRun(Instant at, Instant due, Attempt attempt) {
                 .or(() -> regular);
     }
 
-    /** Returns the due time of a run that an operator requests. It is later than the last one, so that no due time occurs twice. */
+    /**
+     * Returns the due time for a run that an operator requests. The result is later than the last due time, so that no
+     * due time occurs twice.
+     */
     public static Instant requestedDue(Optional<Instant> lastDue, Instant now) {
         Instant time = now.truncatedTo(ChronoUnit.MILLIS);
         return lastDue.filter(due -> !due.isBefore(time))

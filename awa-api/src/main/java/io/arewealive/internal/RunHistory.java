@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last runs of a job.
+ * The most recent runs of a job.
  *
- * @param runs newest first
- * @param lastSuccess when the last successful run ended, even if it is no longer among them
+ * @param runs the runs, newest first
+ * @param lastSuccess when the last successful run finished, even if that run has been dropped from the list
  */
 public record RunHistory(List<RunStatus> runs, Optional<Instant> lastSuccess) {
     /** The history of a job that has never run. */
@@ -25,7 +25,7 @@ public record RunHistory(List<RunStatus> runs, Optional<Instant> lastSuccess) {
         runs = List.copyOf(runs);
     }
 
-    /** Returns a copy with a newer run. */
+    /** Returns a copy with the given run added as the newest run. */
     public RunHistory with(RunStatus run) {
         Optional<Instant> success = run.outcome() == RunState.DONE
                 ? Optional.of(run.began().plusMillis(run.durationMillis().orElse(0)))

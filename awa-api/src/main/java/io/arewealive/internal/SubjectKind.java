@@ -2,7 +2,10 @@ package io.arewealive.internal;
 
 import java.util.Optional;
 
-/** The kinds of named things that have problems. The subject of such a problem is the word of its kind, and the name. */
+/**
+ * The kinds of named objects that can have problems. The subject of such a problem consists of a prefix for the kind,
+ * followed by the name, as in {@code package db}.
+ */
 public enum SubjectKind {
     /** A scheduled job. */
     JOB("schedule "),
@@ -21,17 +24,20 @@ public enum SubjectKind {
         this.prefix = prefix;
     }
 
-    /** Returns the subject of the thing with this name. */
+    /** Returns the subject for the object with this name. */
     public String of(String name) {
         return prefix + name;
     }
 
-    /** Returns the name in a subject; empty if that is of another kind. */
+    /** Returns the name in a subject, or empty if the subject is of another kind. */
     public Optional<String> nameIn(String subject) {
         return subject.startsWith(prefix) ? Optional.of(subject.substring(prefix.length())) : Optional.empty();
     }
 
-    /** Returns the subject of a scheduled check on one node, which its events name as {@code CHECK/NODE}. */
+    /**
+     * Converts the event subject of a scheduled check, {@code CHECK/NODE}, to its problem subject,
+     * {@code check CHECK on NODE}.
+     */
     public static String ofCheck(String checkAndNode) {
         return "check " + checkAndNode.replaceFirst("/([^/]*)$", " on $1");
     }

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Checks the names of leaderships, jobs, drivers and locks. */
+/** Validates the names of leaderships, jobs, hooks (drivers) and locks. */
 public final class WorkNames {
-    /** Describes the valid names of leaderships and drivers. */
+    /** Describes the valid names of leaderships and hooks. */
     public static final String RULE =
             "use 1 to 64 letters, digits, '.', '_' and '-', not beginning with '-', and not '.' or '..'";
 
@@ -16,7 +16,9 @@ public final class WorkNames {
 
     private WorkNames() {}
 
-    /** Returns the name of a leadership or driver if it is valid, and throws {@link IllegalArgumentException} otherwise. */
+    /**
+     * Returns the name of a leadership or hook if it is valid, and throws {@link IllegalArgumentException} otherwise.
+     */
     public static String require(String name) {
         if (!Failover.isName(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid name: " + RULE);
@@ -24,7 +26,9 @@ public final class WorkNames {
         return name;
     }
 
-    /** The same for a job, whose name may also contain {@code :}, as before the name of a tenant. */
+    /**
+     * Like {@link #require}, but for a job name, which may also contain {@code :}, for example before a tenant name.
+     */
     public static String requireOfJob(String name) {
         if (!Failover.isName(Objects.requireNonNull(name, "name").replace(':', '_'))) {
             throw new IllegalArgumentException(
@@ -33,7 +37,10 @@ public final class WorkNames {
         return name;
     }
 
-    /** The same for a lock, whose name often contains the key of an entity. */
+    /**
+     * Like {@link #require}, but for a lock name. Lock names have looser rules, because they often contain the key of
+     * an entity.
+     */
     public static String requireOfLock(String name) {
         if (!isOfLock(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid lock name: use 1 to " + MAX_LOCK_BYTES

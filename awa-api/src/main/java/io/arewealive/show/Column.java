@@ -12,11 +12,12 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * A property of {@code T} with its metadata. MBeans, AWA-MIB, JSON, tables for people and messages between nodes are generated from
- * columns.
+ * A property of {@code T} with its metadata. MBeans, AWA-MIB, JSON, text tables and messages between nodes are
+ * generated from columns.
  *
- * @param name in lower camel case. A prefix before a dot names an optional part that may be missing as a whole: {@code maintenance.until}
- * @param kind the type of its values
+ * @param name the name in lower camel case. A prefix before a dot, as in {@code maintenance.until}, names a nested part
+ *     that may be missing as a whole
+ * @param kind the type of the values
  * @param unit the unit of a number; empty for all other kinds
  * @param description one sentence about the meaning, not the format
  * @param mayMiss whether the value may be unknown
@@ -91,17 +92,17 @@ public record Column<T>(
         return new Column<>(name, Kind.TIME, "", description, true, value);
     }
 
-    /** Creates a column for lists of texts. */
+    /** Creates a column for lists of strings. */
     public static <T> Column<T> texts(String name, String description, Function<? super T, List<String>> value) {
         return required(name, Kind.TEXTS, "", description, value);
     }
 
-    /** Creates a column for maps of texts. */
+    /** Creates a column for maps of strings. */
     public static <T> Column<T> pairs(String name, String description, Function<? super T, Map<String, String>> value) {
         return required(name, Kind.PAIRS, "", description, value);
     }
 
-    /** Returns this column for a type that contains a {@code T}. */
+    /** Adapts this column to a type {@code S} that contains a {@code T}. */
     public <S> Column<S> within(Function<? super S, ? extends T> part) {
         return new Column<>(name, kind, unit, description, mayMiss, whole -> value.apply(part.apply(whole)));
     }

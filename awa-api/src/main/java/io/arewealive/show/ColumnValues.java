@@ -8,9 +8,10 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * The values of an object by the names of its {@link Columns}.
+ * Provides the values of an object by column name; see {@link Columns}.
  *
- * <p>The typed methods throw an {@link IllegalStateException} if a value has another type, or if a required value is missing.
+ * <p>The typed methods throw an {@link IllegalStateException} if a value has another type, or if a required value is
+ * missing.
  */
 @FunctionalInterface
 public interface ColumnValues {
@@ -23,12 +24,12 @@ public interface ColumnValues {
         return column -> Optional.ofNullable(values.get(column));
     }
 
-    /** Returns a text. */
+    /** Returns a string. */
     default String text(String column) {
         return get(column, String.class);
     }
 
-    /** Returns a text that may be unknown. */
+    /** Returns a string that may be unknown. */
     default Optional<String> maybeText(String column) {
         return find(column, String.class);
     }
@@ -73,14 +74,14 @@ public interface ColumnValues {
         return find(column, Instant.class);
     }
 
-    /** Returns a list of texts. */
-    @SuppressWarnings("unchecked") // what a column of this kind holds
+    /** Returns a list of strings. */
+    @SuppressWarnings("unchecked") // a TEXTS column holds strings
     default List<String> texts(String column) {
         return get(column, List.class);
     }
 
-    /** Returns a map of texts. */
-    @SuppressWarnings("unchecked") // what a column of this kind holds
+    /** Returns a map of strings. */
+    @SuppressWarnings("unchecked") // a PAIRS column holds strings
     default Map<String, String> pairs(String column) {
         return get(column, Map.class);
     }

@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The columns of a type, which describe how its instances are shown and sent, and how they are created from received values.
+ * The columns of a type. They describe how instances are displayed and sent, and how instances are created from
+ * received values.
  *
  * @param name the name of the type, for example {@code NodeStatus}
- * @param description what an instance is, as a sentence
- * @param all the columns in their order. New ones are appended and must allow unknown values, because older versions do not send them
+ * @param description a sentence that describes an instance
+ * @param all the columns in order. New columns must be appended and must allow unknown values, because older versions
+ *     do not send them
  * @param reader creates an instance from the values of its columns
  * @param <T> the described type
  */
@@ -41,7 +43,7 @@ public record Columns<T>(String name, String description, List<Column<T>> all, F
         return reader.apply(row);
     }
 
-    /** Returns a copy with other values in some columns. */
+    /** Returns a copy of the row in which the given columns have new values. */
     public T with(T row, Map<String, ?> values) {
         return read(wanted -> values.containsKey(wanted)
                 ? ColumnValues.of(values).find(wanted)

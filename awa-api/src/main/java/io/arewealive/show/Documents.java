@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts records to documents: maps of texts, numbers, booleans, lists, maps and {@code null}, which any JSON library can write. */
+/**
+ * Converts records to documents: maps of strings, numbers, booleans, lists, maps and {@code null}, which any JSON
+ * library can write.
+ */
 @SuppressWarnings("exports") // users do not need JSpecify on the module path
 public final class Documents {
 

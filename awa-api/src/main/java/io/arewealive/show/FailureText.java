@@ -2,7 +2,7 @@ package io.arewealive.show;
 
 import java.util.regex.Pattern;
 
-/** Describes exceptions to operators. */
+/** Formats exceptions for operators. */
 public final class FailureText {
 
     private static final Pattern OWN_CAUSE = Pattern.compile("nothing was \\w+, because ");
@@ -15,20 +15,23 @@ public final class FailureText {
         return message == null ? failure.getClass().getSimpleName() : message;
     }
 
-    /** Returns the same text, but at most this many characters. */
+    /** Like {@link #of(Throwable)}, but truncates the text to {@code maxLength} characters. */
     public static String of(Throwable failure, int maxLength) {
         String text = of(failure);
         return text.substring(0, Math.min(text.length(), maxLength));
     }
 
-    /** Returns the first line of the same text. Parsers and databases add positions and hints in further lines. */
+    /**
+     * Returns the first line of {@link #of(Throwable)}. Parsers and databases add positions and hints on further lines.
+     */
     public static String firstLine(Throwable failure) {
         return of(failure).lines().findFirst().orElse("");
     }
 
     /**
-     * Returns a message that begins with the cause of a failure, such as {@code no quorum}. One that does already is returned unchanged, and so
-     * is one that names another cause, in the form {@code nothing was written, because …}.
+     * Prefixes a message with the cause of a failure, such as {@code no quorum}, and its consequence. The message is
+     * returned unchanged if it already begins with that cause, or if it names its own cause in the form
+     * {@code nothing was written, because …}.
      */
     public static String withCause(String cause, String consequence, String message) {
         return message.startsWith(cause) || OWN_CAUSE.matcher(message).lookingAt()

@@ -14,8 +14,8 @@ public enum Kind {
     REAL,
     /** An {@code Instant}. */
     TIME,
-    /** A {@code List} of texts. */
+    /** A {@code List} of strings. */
     TEXTS,
-    /** A {@code Map} of texts to texts. */
+    /** A {@code Map} from strings to strings. */
     PAIRS
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Converts enum constants to words in lower case, {@code NO_SUCH_NODE} to {@code no-such-node}, and back. */
+/** Converts enum constants to lowercase words and back, for example {@code NO_SUCH_NODE} to {@code no-such-node}. */
 public final class Words {
 
     private Words() {}
@@ -17,7 +17,7 @@ public final class Words {
     /**
      * Returns the constant for a word.
      *
-     * @throws IllegalArgumentException if there is none; the message lists all words
+     * @throws IllegalArgumentException if no constant matches; the message lists the valid words
      */
     public static <E extends Enum<E>> E parse(Class<E> type, String what, String word) {
         E[] constants = type.getEnumConstants();

@@ -1,6 +1,6 @@
 /**
- * Describes once how each type is shown and sent: its columns with their names, units and descriptions, and how an instance is converted to
- * values and back. Also the text of an exception for people.
+ * Describes in one place how each type is displayed and sent: its columns with their names, units and descriptions, and
+ * how an instance is converted to values and back. Also formats exceptions for operators.
  */
 @Internal
 @NullMarked

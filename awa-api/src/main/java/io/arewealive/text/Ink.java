@@ -2,7 +2,7 @@ package io.arewealive.text;
 
 /** Text styles of a terminal. */
 public enum Ink {
-    /** The default colour. */
+    /** The default color. */
     PLAIN(""),
     /** All is well. */
     GREEN("32"),
@@ -21,7 +21,7 @@ public enum Ink {
         this.code = code;
     }
 
-    /** Returns the text in this style, or unchanged if colours are off. */
+    /** Returns the text in this style, or unchanged if colors are off. */
     public String write(String text, boolean colours) {
         return !colours || code.isEmpty() || text.isEmpty() ? text : "\u001b[" + code + "m" + text + "\u001b[0m";
     }

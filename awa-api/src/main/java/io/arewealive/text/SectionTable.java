@@ -3,7 +3,7 @@ package io.arewealive.text;
 import io.arewealive.status.Section;
 import java.util.List;
 
-/** Formats a section of the status as a table for people. */
+/** Formats a section of the status as a human-readable table. */
 public final class SectionTable {
 
     private SectionTable() {}

@@ -21,7 +21,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Formats the status for people: a summary line, the table of nodes, and the problems with their remedies. */
+/**
+ * Formats the status as human-readable text: a summary line, the table of nodes, and the problems with their remedies.
+ */
 public final class StatusTable {
 
     private static final double NOTABLE_OFFSET_MILLIS = 500;
@@ -71,8 +73,8 @@ public final class StatusTable {
     /**
      * Formats the complete status.
      *
-     * @param wide whether to show all columns instead of the relevant ones
-     * @param colours whether to use the colours of a terminal
+     * @param wide whether to show all columns instead of only the relevant ones
+     * @param colours whether to use terminal colors
      */
     public static List<String> lines(ClusterStatus status, boolean wide, boolean colours) {
         return lines(status, wide, colours, Screen.NONE);
@@ -123,7 +125,7 @@ public final class StatusTable {
         return problem.remedy().isEmpty() ? List.of(first) : List.of(first, "  -> " + Printable.of(problem.remedy()));
     }
 
-    /** Formats the first problems, which are the most severe, as far as they fit. */
+    /** Formats as many problems as fit in {@code room} rows, starting with the most severe. */
     private static List<String> problems(List<Problem> problems, boolean colours, Screen screen, int room) {
         List<String> lines = new ArrayList<>();
         int left = room;
@@ -143,7 +145,10 @@ public final class StatusTable {
         return lines;
     }
 
-    /** If there is not enough room, nodes that need attention take precedence. The order of the table is kept. */
+    /**
+     * Formats the node table in {@code room} rows. If not all nodes fit, nodes that need attention take precedence. The
+     * order of the table is kept.
+     */
     private static List<String> rows(ClusterStatus status, boolean wide, boolean colours, Screen screen, int room) {
         List<NodeStatus> nodes = status.nodes();
         if (nodes.size() < room) {

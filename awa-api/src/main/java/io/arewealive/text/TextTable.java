@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Formats text in aligned columns, with or without colours. Not thread-safe. */
+/** Formats text in aligned columns, with or without colors. Not thread-safe. */
 public final class TextTable {
 
     /** Shown for unknown values. */
@@ -51,7 +51,7 @@ public final class TextTable {
             text = Printable.of(text);
         }
 
-        /** Creates a cell in the default colour. */
+        /** Creates a cell in the default color. */
         public static Cell of(String text) {
             return new Cell(text, Ink.PLAIN);
         }
@@ -69,7 +69,7 @@ public final class TextTable {
         }
     }
 
-    /** Adds a row of cells in the default colour. */
+    /** Adds a row of cells in the default color. */
     public TextTable row(String... cells) {
         return row(Arrays.stream(cells).map(Cell::of).toList());
     }
@@ -93,7 +93,7 @@ public final class TextTable {
         return lines(colours, Integer.MAX_VALUE);
     }
 
-    /** As {@link #lines(boolean)}, but cuts each line at this width. */
+    /** Like {@link #lines(boolean)}, but truncates each line to this width. */
     List<String> lines(boolean colours, int width) {
         return rows.stream().map(row -> line(row, colours, width)).toList();
     }
