@@ -27,7 +27,8 @@ public record Attempt(int number, int retries, Optional<Instant> repeatAt) {
      * schedules that rerun.
      */
     public Attempt begun(JobOptions options, Instant now) {
-        return repeatedAt(Optional.of(now).filter(time -> options.isRerunIfLost() && number - retries <= MAX_RERUNS));
+        boolean mayRerun = options.isRerunIfLost() && number - retries <= MAX_RERUNS;
+        return repeatedAt(mayRerun ? Optional.of(now) : Optional.empty());
     }
 
     /**

@@ -59,7 +59,7 @@ public record NextRun(Instant at, Instant due, Attempt attempt) {
             Optional<Instant> requested,
             boolean isPaused,
             Instant now) {
-        Optional<NextRun> regular = repetition.or(() -> scheduled).filter(run -> !isPaused);
+        Optional<NextRun> regular = isPaused ? Optional.empty() : repetition.or(() -> scheduled);
         return regular.filter(run -> !run.at.isAfter(now))
                 .or(() -> requested.map(due -> new NextRun(due.isAfter(now) ? now : due, due, Attempt.FIRST)))
                 .or(() -> regular);

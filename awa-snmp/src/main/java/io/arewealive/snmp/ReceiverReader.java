@@ -61,7 +61,7 @@ final class ReceiverReader {
 
     private Optional<String> user(String key) {
         Optional<String> configured = settings.text(key + "user");
-        Optional<String> user = configured.or(() -> users.stream().findFirst().filter(first -> users.size() == 1));
+        Optional<String> user = configured.or(() -> users.size() == 1 ? Optional.of(users.get(0)) : Optional.empty());
         if (user.filter(users::contains).isEmpty()) {
             settings.problem(
                     key + "user",

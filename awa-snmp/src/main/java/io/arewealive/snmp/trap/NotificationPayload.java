@@ -54,8 +54,7 @@ final class NotificationPayload {
         pdu.add(new VariableBinding(SnmpConstants.snmpTrapOID, mib.noticeOid(type)));
         Optional<AlertDetails> alert = AlertDetails.of(event);
         boolean isGeneral = type.objects().contains(ALERT_OBJECTS.get(0));
-        Event shown =
-                alert.filter(any -> isGeneral).map(each -> asAlert(event, each)).orElse(event);
+        Event shown = alert.isPresent() && isGeneral ? asAlert(event, alert.get()) : event;
         // Append the alert objects to the objects in the notification's definition; SNMP permits additional objects.
         Stream.concat(type.objects().stream(), alert.stream().flatMap(any -> ALERT_OBJECTS.stream()))
                 .distinct()

@@ -38,9 +38,11 @@ record NotificationSelector(Set<String> types) {
 
     /** Returns the name of the notification to send, if any. */
     Optional<String> of(Event event) {
-        return specific(event)
-                .filter(any -> asksFor(event.type().id()))
-                .or(() -> general(event).filter(any -> asksFor(ALERTS)));
+        Optional<String> specific = specific(event);
+        if (specific.isPresent() && asksFor(event.type().id())) {
+            return specific;
+        }
+        return asksFor(ALERTS) ? general(event) : Optional.empty();
     }
 
     private boolean asksFor(String type) {

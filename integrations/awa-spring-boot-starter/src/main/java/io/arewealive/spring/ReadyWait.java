@@ -51,7 +51,8 @@ final class ReadyWait {
     }
 
     Optional<Problem> problem() {
-        return problem.filter(unused -> ended.getCount() > 0);
+        Optional<Problem> current = problem;
+        return ended.getCount() > 0 ? current : Optional.empty();
     }
 
     private void watch() {

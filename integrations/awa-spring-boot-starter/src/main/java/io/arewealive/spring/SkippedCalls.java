@@ -197,11 +197,11 @@ final class SkippedCalls {
                             now.leader() + " does not have this method",
                             "give its @LeaderOnly a name that only the instances with this method use"));
                 case NEVER ->
-                    Optional.of(now)
-                            .filter(unused -> now.count() > 1)
-                            .map(unused -> describe(
+                    now.count() > 1
+                            ? Optional.of(describe(
                                     now.leader() + " has never executed it",
-                                    "call it on every instance, as @Scheduled does, or remove @LeaderOnly"));
+                                    "call it on every instance, as @Scheduled does, or remove @LeaderOnly"))
+                            : Optional.empty();
                 case UNKNOWN, DONE -> Optional.empty();
             });
         }

@@ -175,8 +175,9 @@ record WorkTables(ClusterStatus status) {
             String success) {
         Function<StateCode, String> word = state -> state == StateCode.RUNNING ? success : state.text();
         Element state = cell(tone.mark(word.apply(code)));
-        previous.filter(any -> code == StateCode.UNKNOWN)
-                .ifPresent(last -> state.add(Cards.soft("last known: " + word.apply(last))));
+        if (previous.isPresent() && code == StateCode.UNKNOWN) {
+            state.add(Cards.soft("last known: " + word.apply(previous.get())));
+        }
         return new Row(tone, List.of(name, cell(place), state, time(Optional.of(since))));
     }
 
