@@ -162,7 +162,7 @@ public final class DriverRun implements AutoCloseable {
             lastTakeover = takeover.orElseThrow();
             publish(DriverState.STARTING, startFailure());
         } else {
-            publish(DriverState.STOPPING, status.problem().filter(any -> status.state() == DriverState.STOPPING));
+            publish(DriverState.STOPPING, status.state() == DriverState.STOPPING ? status.problem() : Optional.empty());
         }
         Takeover argument = lastTakeover;
         var result = new CompletableFuture<Void>();
@@ -170,7 +170,7 @@ public final class DriverRun implements AutoCloseable {
             Thread worker = threads.newThread(() -> call(isStart, argument, result));
             worker.setName("awa-drive-" + node + "-" + name);
             worker.start();
-            startThread = Optional.of(worker).filter(any -> isStart);
+            startThread = isStart ? Optional.of(worker) : Optional.empty();
             return new Attempt(isStart, Optional.of(worker), result);
         } catch (RuntimeException | OutOfMemoryError e) {
             return new Attempt(isStart, Optional.empty(), CompletableFuture.failedFuture(e));

@@ -114,9 +114,10 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
 
     /** Reads a public key; empty if the file is blank, which means that the key was revoked. */
     private static Optional<PublicKey> read(Path file) {
-        FileOwnerCheck.refusal(file).filter(why -> Files.exists(file)).ifPresent(why -> {
-            throw new IllegalArgumentException(why + ", or other users could authorize commands as operators");
-        });
+        Optional<String> refusal = FileOwnerCheck.refusal(file);
+        if (refusal.isPresent() && Files.exists(file)) {
+            throw new IllegalArgumentException(refusal.get() + ", or other users could authorize commands as operators");
+        }
         try {
             byte[] bytes =
                     SmallFile.read(file, MAX_KEY_BYTES).orElseThrow(() -> new IOException("it is too large for a key"));

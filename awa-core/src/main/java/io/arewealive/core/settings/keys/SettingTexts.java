@@ -61,10 +61,11 @@ public final class SettingTexts {
 
     public Map<String, String> clusterSeed() {
         Map<String, String> seed = new TreeMap<>();
-        byKey.forEach((key, value) -> Catalogue.find(key)
-                .filter(KeySpec::clusterWide)
-                .filter(spec -> !isDefault(value))
-                .ifPresent(spec -> seed.put(key, value.text())));
+        byKey.forEach((key, value) -> {
+            if (Catalogue.find(key).filter(KeySpec::clusterWide).isPresent() && !isDefault(value)) {
+                seed.put(key, value.text());
+            }
+        });
         return seed;
     }
 

@@ -49,10 +49,10 @@ public record PreviousStart(Map<String, String> previousValues) {
     public static Map<String, String> of(SettingTexts texts) {
         Map<String, String> said = new TreeMap<>();
         for (KeySpec<?> spec : STORED_KEYS) {
-            texts.find(spec.name())
-                    .filter(text ->
-                            spec.equals(Keys.NAME) || !texts.origin(spec.name()).equals(Origins.DEFAULT))
-                    .ifPresent(text -> said.put(spec.name(), text));
+            Optional<String> text = texts.find(spec.name());
+            if (text.isPresent() && (spec.equals(Keys.NAME) || !texts.origin(spec.name()).equals(Origins.DEFAULT))) {
+                said.put(spec.name(), text.get());
+            }
         }
         texts.find(Keys.HOST.name()).ifPresent(host -> said.put(LastStart.HOST, host));
         return said;
