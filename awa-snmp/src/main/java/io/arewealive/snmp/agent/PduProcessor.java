@@ -11,8 +11,8 @@ import org.snmp4j.smi.OID;
 import org.snmp4j.smi.VariableBinding;
 
 /**
- * Creates the response to one request from a single view (RFC 3416, 4.2). A GETBULK response is truncated so that it
- * fits in an unfragmented packet and has at most {@link #MAX_BINDINGS} bindings.
+ * Creates the response to one request from a single view (RFC 3416, 4.2). A GETBULK response has at most {@link
+ * #MAX_BINDINGS} bindings, and its repetitions are truncated so that it fits in an unfragmented packet.
  *
  * @param tree the MIB objects
  * @param view the source of their values
