@@ -281,7 +281,9 @@ final class NodeRuntime {
             env.closeSequence()
                     .add(() -> caller.deregister(
                             data.identity().node(),
-                            env.lifecycle().hasJoined() ? Optional.of(env.wallClock().instant().plusMillis(clockLagMillis)) : Optional.empty()));
+                            env.lifecycle().hasJoined()
+                                    ? Optional.of(env.wallClock().instant().plusMillis(clockLagMillis))
+                                    : Optional.empty()));
         } else {
             env.closeSequence().add(() -> caller.resign(data.identity().node()));
         }

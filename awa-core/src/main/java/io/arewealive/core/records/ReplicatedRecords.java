@@ -84,8 +84,7 @@ public final class ReplicatedRecords {
     private void read(KvView view) {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);
-        long upTo =
-                Math.max(view.totals().revision(), history.floor()); // may lack changes that the history dropped
+        long upTo = Math.max(view.totals().revision(), history.floor()); // may lack changes that the history dropped
         cache.begin(entries, from, upTo);
     }
 

@@ -116,7 +116,8 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
     private static Optional<PublicKey> read(Path file) {
         Optional<String> refusal = FileOwnerCheck.refusal(file);
         if (refusal.isPresent() && Files.exists(file)) {
-            throw new IllegalArgumentException(refusal.get() + ", or other users could authorize commands as operators");
+            throw new IllegalArgumentException(
+                    refusal.get() + ", or other users could authorize commands as operators");
         }
         try {
             byte[] bytes =

@@ -94,8 +94,7 @@ record PeerPoll(Optional<Response> answer, Map<String, String> failures) {
                         .flatMap(row -> attempt(row, known, client).answer()));
     }
 
-    private static PeerPoll gather(
-            CompletionService<Attempt> attempts, Map<String, String> failures, Duration timeout)
+    private static PeerPoll gather(CompletionService<Attempt> attempts, Map<String, String> failures, Duration timeout)
             throws InterruptedException {
         Optional<Response> best = Optional.empty();
         long end = System.nanoTime() + timeout.toNanos();

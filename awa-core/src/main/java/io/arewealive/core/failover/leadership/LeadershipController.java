@@ -3,7 +3,6 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;

@@ -91,8 +91,7 @@ public final class LeadershipStates {
         if (stored.lease() == 0) {
             return Optional.empty();
         }
-        return stored.record()
-                .map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
+        return stored.record().map(holder -> new HeldLease(holder, stored.lease(), stored.revision()));
     }
 
     private static Optional<PreviousHolder> previous(String leadership, Replaced replaced) {

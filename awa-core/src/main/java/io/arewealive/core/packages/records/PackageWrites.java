@@ -34,8 +34,7 @@ public record PackageWrites(PackageView view) {
         boolean hadProblem = previous.flatMap(Presence::problem).isPresent();
         boolean isNewStray =
                 next.isStray() && previous.filter(Presence::isStray).isEmpty();
-        Optional<PackageReport> report =
-                view.startedBeside(next.node()).isEmpty() ? reportOf(next) : Optional.empty();
+        Optional<PackageReport> report = view.startedBeside(next.node()).isEmpty() ? reportOf(next) : Optional.empty();
         if (next.problem().isPresent()) {
             boolean isReported = hadProblem
                     || report.filter(each -> each.state() == PackageState.BLOCKED)

@@ -50,7 +50,8 @@ public record PreviousStart(Map<String, String> previousValues) {
         Map<String, String> said = new TreeMap<>();
         for (KeySpec<?> spec : STORED_KEYS) {
             Optional<String> text = texts.find(spec.name());
-            if (text.isPresent() && (spec.equals(Keys.NAME) || !texts.origin(spec.name()).equals(Origins.DEFAULT))) {
+            if (text.isPresent()
+                    && (spec.equals(Keys.NAME) || !texts.origin(spec.name()).equals(Origins.DEFAULT))) {
                 said.put(spec.name(), text.get());
             }
         }

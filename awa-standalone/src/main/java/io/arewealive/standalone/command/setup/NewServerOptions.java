@@ -87,8 +87,7 @@ final class NewServerOptions {
         try {
             return request(shell, known, from, renew, cluster, join);
         } catch (InitException e) {
-            InitRequest unused =
-                    request(shell, Map.of(), from, renew, cluster, join); // throws if an option is invalid
+            InitRequest unused = request(shell, Map.of(), from, renew, cluster, join); // throws if an option is invalid
             throw new CommandFailed(
                     e.exitCode(),
                     ClusterInfo.FILE
