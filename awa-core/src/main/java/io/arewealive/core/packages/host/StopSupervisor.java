@@ -56,6 +56,12 @@ public final class StopSupervisor implements AutoCloseable {
      */
     static final String EXTENSION = "extension";
 
+    /**
+     * The extension of the file that holds the time at which a run's units are killed. It must not be {@code deadline},
+     * because the {@link Watchdog} resets the host for any expired file with that extension in the same directory.
+     */
+    private static final String KILL_TIME = "kill-at";
+
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int HUNDREDTHS = 100;
 
@@ -268,7 +274,7 @@ public final class StopSupervisor implements AutoCloseable {
     public void setKillDeadline(long token, Supplier<Optional<Duration>> time) throws IOException {
         long now = uptime();
         writeUptime(
-                mark(token, "deadline"),
+                mark(token, KILL_TIME),
                 time.get().map(left -> Math.max(1, now + left.toMillis() / 10)).orElse(0L));
     }
 

@@ -7,7 +7,7 @@
 #                            secret that proves that the package could not be stopped
 #   after TOKEN CENTIS FILE ...   delays the stop of a package until the runs with these start files are stopped, at most for this time
 #   kill TOKEN SECONDS COMMAND   sets the shell command that kills the systemd units of a package if its stop has not succeeded by the time
-#                            in TOKEN.deadline, and the time limit of that command
+#                            in TOKEN.kill-at, and the time limit of that command
 #   until CENTIS             permits all packages to run until this value of /proc/uptime, in hundredths of a second; "expired" follows then
 #   stop TOKEN               stops a package now; "stopped TOKEN CODE" follows, with the exit code of its stop command
 #   free TOKEN               removes a stopped package and its files
@@ -73,7 +73,7 @@ store() { # FILE TEXT: on a full disk the file stays empty, so its existence mus
 # The deadline is the value of /proc/uptime shortly before other nodes may assume that the package is stopped, or 0 if they may not.
 is_kill_pending() { # TOKEN: sets deadline and now
   read_now
-  [ ! -e "$dir/$1.killed" ] && ! is_stopped "$1" && read -r deadline 2>/dev/null <"$dir/$1.deadline" && [ "${deadline:-0}" -gt 0 ]
+  [ ! -e "$dir/$1.killed" ] && ! is_stopped "$1" && read -r deadline 2>/dev/null <"$dir/$1.kill-at" && [ "${deadline:-0}" -gt 0 ]
 }
 
 kill_at_deadline() { # TOKEN
@@ -90,9 +90,9 @@ start_kill_timer() { # TOKEN: the timer outlasts a failed stop, because the leas
   eval "killer=\${killer_$1-} kill_limit=\${kill_limit_$1-} delay=\${delay_$1-0}"
   [ -n "$killer" ] || return 0
   deadline=''
-  read -r deadline <"$dir/$1.deadline"
+  read -r deadline <"$dir/$1.kill-at"
   # The server has set the deadline, unless this shell began the stop by itself.
-  [ -n "$deadline" ] || printf '%18d\n' $((until + delay + limit * 100)) 1<>"$dir/$1.deadline"
+  [ -n "$deadline" ] || printf '%18d\n' $((until + delay + limit * 100)) 1<>"$dir/$1.kill-at"
   if read -r timer 2>/dev/null <"$dir/$1.timer" && kill -0 "$timer" 2>/dev/null; then return; fi
   { kill_at_deadline "$1"; rm -f "$dir/$1.timer"; } </dev/null >/dev/null 2>&1 &
   echo $! >"$dir/$1.timer"
@@ -245,7 +245,7 @@ while :; do
       after) eval "delay_$a=\$b first_$a=\$c" ;;
       kill)
         eval "kill_limit_$a=\$b killer_$a=\$c"
-        [ -s "$dir/$a.deadline" ] || printf '%18s\n' '' >"$dir/$a.deadline" # the disk may be full at the stop
+        [ -s "$dir/$a.kill-at" ] || printf '%18s\n' '' >"$dir/$a.kill-at" # the disk may be full at the stop
         true >>"$dir/$a.killed-spare"
         ;;
       until) until=$a ;;

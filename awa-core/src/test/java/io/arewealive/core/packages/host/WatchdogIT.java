@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The watchdog and a real stop supervisor, with a stand-in for the device. */
 @EnabledOnOs(OS.LINUX)
@@ -68,6 +70,28 @@ class WatchdogIT {
                 .orElseThrow()
                 .destroyForcibly();
         await().during(TIMEOUT.plusSeconds(1)).atMost(LONG).until(device::isArmed);
+
+        assertEquals(0, supervisor.stop(RUN, LONG));
+        watchdog.release(RUN);
+
+        assertEnd(false);
+    }
+
+    /** The other package has systemd units and no watchdog, so its stop supervisor has a deadline for killing them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void killDeadlineOfAnotherPackageDoesNotResetTheHost(boolean otherStartsFirst) throws Exception {
+        long other = RUN + 1;
+        if (!otherStartsFirst) {
+            arm("true", () -> LONG);
+        }
+        supervisor.register(other, LONG, "secret", "true");
+        supervisor.registerKill(other, "true");
+        if (otherStartsFirst) {
+            arm("true", () -> LONG);
+            supervisor.setKillDeadline(other, Optional::empty);
+        }
+        await().during(TIMEOUT.plusSeconds(1)).atMost(Duration.ofMinutes(1)).until(device::isArmed);
 
         assertEquals(0, supervisor.stop(RUN, LONG));
         watchdog.release(RUN);
