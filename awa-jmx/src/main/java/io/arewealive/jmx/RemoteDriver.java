@@ -50,6 +50,13 @@ public final class RemoteDriver implements AutoCloseable {
     private final Duration stopTimeout;
     private final Thread pollingThread;
     private final Thread watchdogThread;
+
+    /**
+     * Guards {@link #link}. Connecting and disconnecting can take seconds, so they must not hold this object's monitor,
+     * which the watchdog needs to stop the driver in time.
+     */
+    private final Object linkLock = new Object();
+
     private Optional<Link> link = Optional.empty();
     private boolean isLeader;
     private long expiresNanos;
@@ -153,11 +160,20 @@ public final class RemoteDriver implements AutoCloseable {
         return Row.of((CompositeData) answer).read(Attendance.COLUMNS);
     }
 
-    private synchronized Link link() {
-        if (link.isEmpty()) {
-            link = Optional.of(Link.open(List.of(server), TIMEOUT));
+    private Link link() {
+        synchronized (linkLock) {
+            if (link.isEmpty()) {
+                link = Optional.of(Link.open(List.of(server), TIMEOUT));
+            }
+            return link.get();
         }
-        return link.get();
+    }
+
+    private void disconnect() {
+        synchronized (linkLock) {
+            link.ifPresent(Link::close);
+            link = Optional.empty();
+        }
     }
 
     /**
@@ -176,14 +192,15 @@ public final class RemoteDriver implements AutoCloseable {
      * Closes the connection after a failed request. If the connection broke, the server may have exited, so the driver
      * is stopped immediately. After a timeout, the driver keeps running until the leadership is no longer guaranteed.
      */
-    private synchronized void handleFailure(RuntimeException why) {
+    private void handleFailure(RuntimeException why) {
         boolean slow = why.getCause() instanceof TimeoutException;
         if (!slow) {
-            isLeader = false;
-            run.tell(Optional.empty());
+            synchronized (this) {
+                isLeader = false;
+                run.tell(Optional.empty());
+            }
         }
-        link.ifPresent(Link::close);
-        link = Optional.empty();
+        disconnect();
     }
 
     /**
@@ -236,10 +253,7 @@ public final class RemoteDriver implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        synchronized (this) {
-            link.ifPresent(Link::close);
-            link = Optional.empty();
-        }
+        disconnect();
         try {
             watchdogThread.join(TIMEOUT.toMillis());
         } catch (InterruptedException e) {

@@ -7,10 +7,14 @@ import io.arewealive.failover.Driver;
 import io.arewealive.failover.Takeover;
 import io.arewealive.testkit.fake.FakeAwa;
 import io.arewealive.testkit.fake.FakeContext;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -28,6 +32,10 @@ class RemoteDriverIT {
     private final FakeAwa awa = FakeAwa.threeNodes();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final MBeanServer beans = MBeanServerFactory.newMBeanServer();
+
+    /** Calls to the server and attempts to connect to it wait for this future. */
+    private volatile CompletableFuture<?> endOfHang = CompletableFuture.completedFuture(true);
+
     private AutoCloseable extension;
     private JmxServer server;
     private RemoteDriver driver;
@@ -35,20 +43,19 @@ class RemoteDriverIT {
     @BeforeEach
     void open() throws Exception {
         extension = new JmxExtension().open(FakeContext.of(awa, MBeanServer.class, beans));
-        server = JmxServer.start(beans);
-        driver = RemoteDriver.open(
-                () -> new RemoteServer(server.url().toString(), "operator", "secret"), "proxy", "master", new Driver() {
-                    @Override
-                    public void start(Takeover takeover) {
-                        calls.add("start " + takeover.token() + " after "
-                                + takeover.before().orElse(""));
-                    }
+        server = JmxServer.start(hangingOnRequest(beans));
+        driver = RemoteDriver.open(this::address, "proxy", "master", new Driver() {
+            @Override
+            public void start(Takeover takeover) {
+                calls.add("start " + takeover.token() + " after "
+                        + takeover.before().orElse(""));
+            }
 
-                    @Override
-                    public void stop(Takeover takeover) {
-                        calls.add("stop " + takeover.token());
-                    }
-                });
+            @Override
+            public void stop(Takeover takeover) {
+                calls.add("stop " + takeover.token());
+            }
+        });
         awaitCalls("stop 0");
     }
 
@@ -85,6 +92,39 @@ class RemoteDriverIT {
     void stopsWhenLeaseExpires() {
         becomeLeader(7, Duration.ofMillis(300)); // each response takes longer than that
         awaitCalls("stop 0", "start 7 after web-2", "stop 7");
+    }
+
+    /** The lease outlasts the timeout of a request, so the driver is trying to reconnect when the lease expires. */
+    @Test
+    void stopsWhenLeaseExpiresWhileReconnectingToAHungServer() {
+        becomeLeader(7, Duration.ofSeconds(6));
+        awaitCalls("stop 0", "start 7 after web-2");
+
+        var end = new CompletableFuture<Boolean>();
+        endOfHang = end;
+        try {
+            awaitCalls("stop 0", "start 7 after web-2", "stop 7");
+        } finally {
+            end.complete(true);
+        }
+    }
+
+    private RemoteServer address() {
+        endOfHang.join();
+        return new RemoteServer(server.url().toString(), "operator", "secret");
+    }
+
+    private MBeanServer hangingOnRequest(MBeanServer target) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            endOfHang.join();
+            try {
+                return method.invoke(target, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (MBeanServer)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {MBeanServer.class}, handler);
     }
 
     private void becomeLeader(long token, Duration validity) {
