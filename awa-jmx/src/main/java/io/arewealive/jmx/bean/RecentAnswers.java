@@ -3,6 +3,7 @@ package io.arewealive.jmx.bean;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
@@ -30,7 +31,11 @@ final class RecentAnswers<T> {
                 throw e;
             }
         }
-        return first.join();
+        try {
+            return first.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     private synchronized CompletableFuture<T> register(String id, CompletableFuture<T> mine) {
