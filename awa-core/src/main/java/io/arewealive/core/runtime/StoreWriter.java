@@ -220,7 +220,11 @@ public final class StoreWriter implements AutoCloseable {
     public void close() {
         openNow();
         if (!thread.isShutdown()) {
-            thread.execute(store::close);
+            if (thread.getQueue().remainingCapacity() == 0) {
+                // Reads have timed out on a hung database. A dropped batch is written from the log after a restart.
+                thread.getQueue().clear();
+            }
+            run(store::close);
             thread.shutdown();
         }
         try {
