@@ -64,11 +64,13 @@ final class TableSlots {
             Slot slot = found.get();
             int changed = update(
                     connection,
-                    "UPDATE " + table + " SET node = ?, seen_second = ? WHERE slot = ? AND node = ?",
+                    "UPDATE " + table
+                            + " SET node = ?, seen_second = ? WHERE slot = ? AND node = ? AND seen_second = ?",
                     place.node(),
                     now,
                     slot.number(),
-                    slot.node());
+                    slot.node(),
+                    slot.seenSecond());
             return changed == 1 ? Optional.of(slot.number()) : Optional.empty();
         }
         int number = 1;

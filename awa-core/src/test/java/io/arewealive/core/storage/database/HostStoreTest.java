@@ -1,12 +1,15 @@
 package io.arewealive.core.storage.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,29 @@ class HostStoreTest extends TableStoreContract {
         }
 
         assertEquals(1, Sql.count(source, StorePlace.Host.DEFAULT_PREFIX + "stores", false));
+    }
+
+    @Test
+    void doesNotTakeOverTablesWhoseOwnerReturnsAtTheSameMoment() throws Exception {
+        Instant later = Instant.EPOCH.plus(TableSlots.UNUSED).plusSeconds(1);
+        String owners = claim("owner", () -> Instant.EPOCH);
+
+        // A claim reads the clock between reading and updating the slots.
+        String newcomers = claim("newcomer", () -> {
+            assertEquals(owners, claim("owner", () -> later));
+            return later;
+        });
+
+        assertNotEquals(owners, newcomers);
+    }
+
+    private String claim(String node, Supplier<Instant> clock) {
+        try (Connection connection = source.getConnection()) {
+            return new TableSlots(new StorePlace.Host(source, StorePlace.Host.DEFAULT_PREFIX, node, clock))
+                    .claim(connection);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private TableStore storeOf(String node, Instant now) {
