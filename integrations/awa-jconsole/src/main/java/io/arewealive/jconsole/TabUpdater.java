@@ -24,6 +24,7 @@ final class TabUpdater {
     private final Timer timer = new Timer(INTERVAL_MILLIS, null);
     private TabState state = TabState.waitingFor(List.of(), null);
     private @Nullable Read pending;
+    private boolean isStopped;
 
     TabUpdater(JConsoleContext context, AwaTab tab) {
         this.context = context;
@@ -38,9 +39,13 @@ final class TabUpdater {
         update();
     }
 
+    /**
+     * Stops reading, and shows the node as unreachable. VisualVM stops its plugins when the connection is lost, but
+     * leaves their tabs open. The timer therefore updates the age of the data until the tab is closed.
+     */
     void stop() {
-        timer.stop();
-        abandonRead();
+        isStopped = true;
+        update();
     }
 
     private void select(NodeName node) {
@@ -52,7 +57,10 @@ final class TabUpdater {
     }
 
     private void update() {
-        if (context.getConnectionState() != ConnectionState.CONNECTED) {
+        if (isStopped && !tab.component().isDisplayable()) {
+            timer.stop();
+        }
+        if (isStopped || context.getConnectionState() != ConnectionState.CONNECTED) {
             abandonRead();
             accept(Reading.unreachable(state.latest().node()));
         } else if (pending == null) {

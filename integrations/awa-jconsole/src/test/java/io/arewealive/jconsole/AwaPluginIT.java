@@ -87,6 +87,19 @@ class AwaPluginIT {
         awaitText(tab, "UNREACHABLE\nProblems (last known)");
     }
 
+    /** When the connection is lost, VisualVM disposes of the plugin but leaves its tab on the screen. */
+    @Test
+    void disposedTabDoesNotKeepItsVerdict() throws Exception {
+        jvm.start(new FakeAwa("demo", "web-1"));
+        JPanel tab = open();
+        awaitText(tab, "Reported by web-1");
+
+        SwingUtilities.invokeAndWait(plugin::dispose);
+
+        String text = Screen.text(tab);
+        assertTrue(text.contains("UNREACHABLE\nProblems (last known)"), text);
+    }
+
     @Test
     void becomesStaleWhileAReadHangs() throws Exception {
         var awa = new FakeAwa("demo", "web-1");
