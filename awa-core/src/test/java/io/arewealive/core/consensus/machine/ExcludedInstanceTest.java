@@ -102,6 +102,32 @@ class ExcludedInstanceTest {
     }
 
     @Test
+    void clusterStillReportsTheInstanceAfterADatabaseOutage() {
+        startSeparated(Lifetime.EPHEMERAL, Duration.ofSeconds(70));
+
+        restartDatabase();
+
+        assertTrue(status(1).problems().toString().contains("n2 at 127.0.0.1:7802"), cluster::describe);
+    }
+
+    @Test
+    void databaseOutageDoesNotCountAsTimeToJoin() {
+        startSeparated(Lifetime.EPHEMERAL, WATCHED);
+
+        restartDatabase();
+
+        assertFalse(status(1).problems().toString().contains("n2"), cluster::describe);
+    }
+
+    private void restartDatabase() {
+        database.disconnect(1, 2);
+        cluster.run(Duration.ofMinutes(1));
+        database.cutOff.clear();
+        cluster.run(SOON);
+        assertTrue(status(1).quorum(), cluster::describe);
+    }
+
+    @Test
     void raisesItsOwnAlertIfTheActiveInstanceHasNoReceiver() {
         startSeparated(Lifetime.EPHEMERAL, Duration.ofSeconds(20));
 

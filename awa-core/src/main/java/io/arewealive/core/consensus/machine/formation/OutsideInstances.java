@@ -22,16 +22,26 @@ final class OutsideInstances {
     private final MachineContext context;
     private final DiscoveryView view;
     private final Map<String, Long> sinceNanos = new TreeMap<>();
+    private long syncedReadNanos;
 
     OutsideInstances(MachineContext context, DiscoveryView view) {
         this.context = context;
         this.view = view;
     }
 
+    /**
+     * Updates the instances that have not joined. While this node is out of sync with the cluster, as after a database
+     * outage, it cannot tell who has joined. It then keeps the instances that were already overdue, so that their
+     * problem is not resolved and raised again, and gives the other instances their full time again.
+     */
     void tableRead() {
+        if (!context.isSynced()) {
+            sinceNanos.values().removeIf(since -> !isOverdue(since, syncedReadNanos));
+            return;
+        }
+        syncedReadNanos = context.nanos();
         List<String> addresses = view.instances()
-                .filter(entry -> context.isSynced()
-                        && view.isRenewed(entry.node())
+                .filter(entry -> view.isRenewed(entry.node())
                         && context.state().table().find(entry.node()).isEmpty())
                 .map(InstanceEntry::address)
                 .toList();
@@ -45,9 +55,7 @@ final class OutsideInstances {
      */
     Optional<Problem> problem() {
         return sinceNanos.entrySet().stream()
-                .filter(each -> context.raft().quorum()
-                        && context.nanos() - each.getValue()
-                                > JOIN_TIME.plus(view.timeout()).toNanos())
+                .filter(each -> context.raft().quorum() && isOverdue(each.getValue(), context.nanos()))
                 .findFirst()
                 .map(
                         each -> new Problem(
@@ -57,6 +65,10 @@ final class OutsideInstances {
                                 describe(each.getKey())
                                         + " reaches the database, but has not joined, so it cannot run jobs or acquire locks",
                                 "instances must be able to connect to each other: see its log, and check the firewall, NAT and awa.node.host"));
+    }
+
+    private boolean isOverdue(long firstSeenNanos, long nowNanos) {
+        return nowNanos - firstSeenNanos > JOIN_TIME.plus(view.timeout()).toNanos();
     }
 
     private String describe(String address) {
