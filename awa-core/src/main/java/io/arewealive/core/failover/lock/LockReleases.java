@@ -7,6 +7,7 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,8 @@ final class LockReleases {
     /** The open releases without a pending write. They are retried in order, so that a simulation can be replayed from its seed. */
     private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    /** When to close each lock that is kept for less than the minimum lease duration. */
-    private final Map<HeldLock, Long> delayed = new ConcurrentHashMap<>();
+    /** When to close each lock that is kept for less than the minimum lease duration. Ordered, like {@link #waiting}. */
+    private final Map<HeldLock, Long> delayed = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /**
      * Creates an instance without open releases.
@@ -75,7 +76,7 @@ final class LockReleases {
 
     /** Sends the writes that are due. Returns when to call this again. */
     long tick(long nowNanos) {
-        delayed.forEach((lock, nanos) -> {
+        copyOfDelayed().forEach((lock, nanos) -> {
             if (nowNanos - nanos >= 0) {
                 lock.close();
                 delayed.remove(lock);
@@ -88,12 +89,19 @@ final class LockReleases {
                 }
             }
         }
-        return delayed.values().stream().reduce(waiting.isEmpty() ? Long.MAX_VALUE : nowNanos + RETRY_NANOS, Math::min);
+        return copyOfDelayed().values().stream()
+                .reduce(waiting.isEmpty() ? Long.MAX_VALUE : nowNanos + RETRY_NANOS, Math::min);
+    }
+
+    private Map<HeldLock, Long> copyOfDelayed() {
+        synchronized (delayed) {
+            return new LinkedHashMap<>(delayed);
+        }
     }
 
     /** Logs a warning for each lock whose release is still unconfirmed when the node closes. */
     void abandonAll() {
-        open.stream().map(release -> release.lease.name()).distinct().forEach(this::reportAbandoned);
+        open.stream().map(release -> release.lease.name()).distinct().sorted().forEach(this::reportAbandoned);
     }
 
     private void reportAbandoned(String name) {

@@ -6,9 +6,10 @@ import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,7 +23,10 @@ public final class NodeLocks {
     private final Runnable wake;
     private final LockReleases releases;
     private final LockTurns turns;
-    private final Set<LockedTask> tasks = ConcurrentHashMap.newKeySet();
+
+    /** The running tasks in the order of their start, so that a simulation can be replayed from its seed. Iterate over a copy. */
+    private final Set<LockedTask> tasks = Collections.synchronizedSet(new LinkedHashSet<>());
+
     private final AtomicLong lastRequest = new AtomicLong();
     private final AtomicInteger pendingWrites = new AtomicInteger();
     private volatile boolean isClosing;
@@ -90,7 +94,7 @@ public final class NodeLocks {
     public long tick() {
         turns.update();
         long deadline = releases.tick(context.nanos().getAsLong());
-        for (LockedTask task : tasks) {
+        for (LockedTask task : List.copyOf(tasks)) {
             deadline = Math.min(deadline, task.tick(context.nanos().getAsLong(), losses));
         }
         return deadline;
@@ -107,7 +111,7 @@ public final class NodeLocks {
     public void beginClose() {
         isClosing = true;
         turns.close();
-        tasks.forEach(LockedTask::interrupt);
+        List.copyOf(tasks).forEach(LockedTask::interrupt);
     }
 
     /** Returns whether a closing node has nothing left to wait for. */
@@ -117,7 +121,7 @@ public final class NodeLocks {
 
     /** Returns the names of the {@code tryRun} locks whose tasks are still running. */
     public List<String> unfinished() {
-        return tasks.stream()
+        return List.copyOf(tasks).stream()
                 .flatMap(task -> task.unfinished().stream())
                 .sorted()
                 .toList();

@@ -66,6 +66,7 @@ abstract class LocksFixture {
     private final KeyHistory history = new KeyHistory();
     final Freshness freshness = new Freshness();
     final List<Duration> timeouts = new ArrayList<>();
+    final List<Command> commands = new ArrayList<>();
     final Map<Long, Runnable> script = new HashMap<>();
     final List<String> expired = new ArrayList<>();
     NodeState otherNode = NodeState.ONLINE;
@@ -189,6 +190,7 @@ abstract class LocksFixture {
     private void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
         CommandId id = earlier.orElse(CommandId.madeAt(0));
         timeouts.add(timeout);
+        commands.add(command);
         Runnable action = duringWrite;
         duringWrite = () -> {};
         action.run();
