@@ -7,6 +7,7 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Returns unused heap memory to the operating system, on thread {@code awa-memory-trimmer}.
@@ -16,7 +17,8 @@ import java.util.concurrent.TimeUnit;
  * one full collection after the other. From then on, little free memory is kept.
  *
  * <p>A full collection stops all threads. On an overloaded machine, the pause can last long enough for the node to lose its leases, so the
- * collection is postponed until the process gets enough CPU time.
+ * collection is postponed until the process gets enough CPU time. A container's CPU limit never goes away, so a longer pause is accepted after
+ * five minutes.
  */
 final class MemoryTrimmer implements AutoCloseable {
 
@@ -28,7 +30,12 @@ final class MemoryTrimmer implements AutoCloseable {
     /** The approximate CPU time of a full collection in an idle server. */
     private static final Duration TRIAL_CPU_TIME = Duration.ofMillis(50);
 
-    private static final Duration MAX_TRIAL_DURATION = Duration.ofMillis(150);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(150);
+
+    /** The longest pause after {@link #PATIENT_ATTEMPTS} postponements. It is well below the shortest default lease of two seconds. */
+    private static final Duration MAX_LATE_PAUSE = Duration.ofMillis(300);
+
+    private static final int PATIENT_ATTEMPTS = 15;
 
     /** The result of one attempt. */
     enum Result {
@@ -38,7 +45,17 @@ final class MemoryTrimmer implements AutoCloseable {
     }
 
     private final CountDownLatch stop = new CountDownLatch(1);
+    private final Predicate<Duration> wouldPauseLongerThan;
     private long lastHeapBytes;
+    private int postponements;
+
+    MemoryTrimmer() {
+        this(MemoryTrimmer::trialTakesLongerThan);
+    }
+
+    MemoryTrimmer(Predicate<Duration> wouldPauseLongerThan) {
+        this.wouldPauseLongerThan = wouldPauseLongerThan;
+    }
 
     /** Starts the thread, which runs soon after the start and then every ten minutes. */
     static MemoryTrimmer begin(Threads threads) {
@@ -85,19 +102,21 @@ final class MemoryTrimmer implements AutoCloseable {
         if (heapBytes <= minHeapBytes || heapBytes * 100 <= lastHeapBytes * (100 + MIN_GROWTH_PERCENT)) {
             return Result.NOT_NEEDED;
         }
-        if (isStarved()) {
+        if (wouldPauseLongerThan.test(postponements < PATIENT_ATTEMPTS ? MAX_PAUSE : MAX_LATE_PAUSE)) {
+            postponements++;
             return Result.POSTPONED;
         }
+        postponements = 0;
         System.gc();
         lastHeapBytes = Runtime.getRuntime().totalMemory();
         return Result.TRIMMED;
     }
 
     /**
-     * Spends the CPU time of a collection without stopping other threads, and returns whether that takes too long. The load average would not
+     * Spends the CPU time of a collection without stopping other threads, and returns whether that exceeds the limit. The load average would not
      * do: it lags by a minute, and does not reflect the limits of a container.
      */
-    private static boolean isStarved() {
+    private static boolean trialTakesLongerThan(Duration limit) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         if (!threads.isCurrentThreadCpuTimeSupported()) {
             return false;
@@ -105,7 +124,7 @@ final class MemoryTrimmer implements AutoCloseable {
         long startNanos = System.nanoTime();
         long startCpuNanos = threads.getCurrentThreadCpuTime(); // negative if the measurement is disabled
         while (startCpuNanos >= 0 && threads.getCurrentThreadCpuTime() - startCpuNanos < TRIAL_CPU_TIME.toNanos()) {
-            if (System.nanoTime() - startNanos > MAX_TRIAL_DURATION.toNanos()) {
+            if (System.nanoTime() - startNanos > limit.toNanos()) {
                 return true;
             }
         }

@@ -9,6 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When the server pauses for a full collection in order to return memory. */
 class MemoryTrimmerTest {
@@ -29,6 +31,20 @@ class MemoryTrimmerTest {
             assertEquals(Result.POSTPONED, trimDuringOverload(trimmer));
 
             await().atMost(Duration.ofMinutes(2)).until(() -> trimmer.trim(0) == Result.TRIMMED);
+        }
+    }
+
+    /** A collection needs 50 ms of CPU time, which takes up to 200 ms with a third of a core, and 500 ms with a tenth. */
+    @ParameterizedTest
+    @CsvSource({"200, TRIMMED", "500, POSTPONED"})
+    @Tag("slow")
+    void acceptsAModeratePauseAfterFiveMinutes(long pauseMillis, Result expected) {
+        try (var trimmer = new MemoryTrimmer(limit -> pauseMillis > limit.toMillis())) {
+            for (int attempt = 0; attempt < 15; attempt++) {
+                assertEquals(Result.POSTPONED, trimmer.trim(0));
+            }
+
+            assertEquals(expected, trimmer.trim(0));
         }
     }
 
