@@ -2,6 +2,7 @@ package io.arewealive.core.alerts.receivers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.alerts.receivers.HttpReceiver.Reply;
 import io.arewealive.core.alerts.rules.Alert;
@@ -13,7 +14,9 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
+import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each format against a server that enforces the {@link ServiceRules}. */
 class WebhookFormatsIT {
+
+    /** More alerts than the text of a summary lists. */
+    private static final int BURST_SIZE = 12;
 
     @AutoClose
     private final HttpReceiver server = new HttpReceiver();
@@ -113,6 +119,61 @@ class WebhookFormatsIT {
         assertEquals(List.of("trigger a", "resolve a", "trigger b", "trigger b"), pagerDutyEvents());
     }
 
+    /** The node that resolves the alerts need not be the node that triggered them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pagerDutyResolvesEachAlertThatClearsInABurst(boolean isSameSender) {
+        actAs("pagerduty");
+        ReceiverChannel first = channel("pagerduty");
+        first.send(summary(burst(true), burst(true), true));
+        List<String> expected = new ArrayList<>(pagerDutyEvents());
+        assertEquals(BURST_SIZE, expected.size());
+
+        SendResult result = (isSameSender ? first : channel("pagerduty")).send(summary(burst(false), List.of(), true));
+
+        assertEquals(SendResult.DELIVERED, result);
+        burst(false).forEach(alert -> expected.add("resolve " + alert.id()));
+        assertEquals(expected, pagerDutyEvents());
+    }
+
+    @Test
+    void pagerDutyKeepsTheIncidentOfAnAlertThatOutlastsABurst() {
+        ReceiverChannel channel = channel("pagerduty");
+        Alert lasting = alert("b", "", true);
+        channel.send(summary(List.of(alert("a", "", true), lasting), List.of(alert("a", "", true), lasting), true));
+
+        channel.send(summary(List.of(alert("a", "", false)), List.of(lasting), true));
+
+        assertEquals(List.of("trigger a", "trigger b", "resolve a"), pagerDutyEvents());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"awa", "slack", "mattermost", "teams", "google-chat", "discord"})
+    void burstIsOneMessageThatCountsAndNamesItsAlerts(String format) {
+        ReceiverChannel channel = channel(format);
+
+        channel.send(summary(burst(true), burst(true), true));
+        channel.send(summary(burst(false), List.of(), true));
+
+        List<String> bodies =
+                server.requests.stream().map(request -> request.body()).toList();
+        assertEquals(2, bodies.size());
+        assertContains(bodies.get(0), "critical", "12 open; 12 raised and 0 cleared", "failure 9");
+        assertContains(bodies.get(1), "no open alerts", "0 open; 0 raised and 12 cleared", "failure 9");
+    }
+
+    @Test
+    void defaultFormatListsEveryAlertThatClearsInABurst() {
+        channel("awa").send(summary(burst(false), List.of(), true));
+
+        JsonObject body = ServiceRules.parse(server.requests.get(0).body());
+        assertEquals(
+                burst(false).stream().map(alert -> "cleared " + alert.id()).toList(),
+                body.getJsonArray("transitions")
+                        .getValuesAs((JsonObject each) -> each.getString("state") + " " + each.getString("id")));
+        assertEquals(List.of(), body.getJsonArray("open"));
+    }
+
     @Test
     void pagerDutyResolvesWhatIsMissingAfterAGap() {
         ReceiverChannel channel = channel("pagerduty");
@@ -122,6 +183,18 @@ class WebhookFormatsIT {
         channel.send(summary(List.of(), List.of(alert("b", "", true), alert("c", "", true)), false));
 
         assertEquals(List.of("trigger a", "trigger b", "trigger c", "resolve a"), pagerDutyEvents());
+    }
+
+    private static List<Alert> burst(boolean isOpen) {
+        return IntStream.range(0, BURST_SIZE)
+                .mapToObj(number -> alert("b" + number, "failure " + number, isOpen))
+                .toList();
+    }
+
+    private static void assertContains(String body, String... parts) {
+        for (String part : parts) {
+            assertTrue(body.contains(part), () -> part + " is missing in " + body);
+        }
     }
 
     private List<String> pagerDutyEvents() {
