@@ -69,8 +69,8 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
     /**
-     * Replaces {@link #STOP_TIMEOUT} if the node has already waited long for jobs and has no quorum. Leaving the
-     * cluster then needs the rest of the shutdown time.
+     * Replaces {@link #STOP_TIMEOUT} if the node has no quorum and {@link #finishWork} has already taken longer than
+     * that timeout. The node then needs the rest of the shutdown time to leave the cluster.
      */
     private static final Duration LATE_STOP_TIMEOUT = Duration.ofMillis(250);
 

@@ -25,7 +25,8 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
     private static final int MAX_NAMED = 5;
 
     /**
-     * Shortens a lease if the key is still bound to that lease. A failed write only makes the next node wait longer.
+     * Shortens a lease if the key is still bound to that lease. A failed write is ignored, because it only makes the
+     * next node wait longer.
      */
     static void shorten(String key, ShorterLease lease, ControllerContext context) {
         context.records()

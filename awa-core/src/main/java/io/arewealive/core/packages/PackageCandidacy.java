@@ -37,7 +37,9 @@ final class PackageCandidacy implements StoppableListener {
         this.entered = entered;
         this.wakeUp = context.wakeUp();
         this.supervisors = context.supervisors().apply(definition);
-        var unused = supervisors.supervisor(); // the claim includes its exit proof
+        // Start the stop supervisor before joining the election, because a claim includes the digest of the
+        // supervisor's exit proof.
+        var unused = supervisors.supervisor();
         this.guarded = context.leaderships()
                 .participateGuarded(
                         PackageController.LEADERSHIP + name,

@@ -122,7 +122,8 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                     });
             return write(name, moved);
         }
-        // Leave out nodes that are online and have no problem, because they report the stop themselves.
+        // Select the presences to declare stopped. Skip nodes that are online and have no problem, because these nodes
+        // report the stop themselves.
         List<Presence> cleared = view.presences()
                 .filter(each -> each.mayRun() && (each.problem().isPresent() || !isOnline(view, each.node())))
                 .toList();
@@ -139,7 +140,9 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         for (Presence each : cleared) {
             change = change.and(new PackageWrites(view).presence(each.declaredStopped(isOnline(view, each.node()))));
         }
-        return leading.equals(name) ? change.and(write(name, moved)) : change; // others follow their group
+        // Record the move only for the first package of a group, because the other packages of the group follow the
+        // first one.
+        return leading.equals(name) ? change.and(write(name, moved)) : change;
     }
 
     private static boolean isOnline(PackageView view, NodeId node) {
@@ -157,7 +160,9 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         String leadership = PackageController.LEADERSHIP + name;
         var view = new PackageView(name, records, status, now);
         List<KvWrite> writes = new ArrayList<>();
-        if (force) { // a frozen package's lease would block a new package with this name
+        // With force, revoke the lease of a lost holder. The lease of a frozen package would otherwise block a new
+        // package with this name.
+        if (force) {
             view.held()
                     .filter(held -> view.isLost(held.holder().node()))
                     .ifPresent(held -> writes.add(new KvWrite.Revoke(held.lease())));

@@ -216,8 +216,8 @@ public final class PackageProblems {
     }
 
     /**
-     * Reports why no other node takes over. A failed stop is left to {@link #problem}, which derives it from the
-     * package state, unless the node has been deleted.
+     * Reports why no other node takes over. A failed stop is reported here only if its node has been deleted. Otherwise
+     * {@link #problem} derives that problem from the package state.
      */
     private static Optional<Problem> blocked(PackageView view, Wording wording) {
         return view.obstacle()
@@ -257,8 +257,8 @@ public final class PackageProblems {
     }
 
     /**
-     * Warns that the node that holds the package is lost. Until the lease expires, the package state still shows that
-     * node's last report, and with the timeouts that agents recommend this takes minutes.
+     * Warns that the package's holder is lost. The package state shows the holder's last report until the lease
+     * expires. With the timeouts that resource agents recommend, the lease takes minutes to expire.
      */
     private static Optional<Problem> awaited(PackageView view) {
         return view.presences()

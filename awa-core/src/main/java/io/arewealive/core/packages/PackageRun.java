@@ -118,7 +118,9 @@ final class PackageRun {
             context.watchdog().arm(token.number(), this::untilOthers);
         }
         addresses = Optional.of(prepared);
-        if (start.adopts()) { // ask as a probe does: a check fails if even one resource is stopped
+        // Before an adoption, query the status like a probe, without this run's token. A regular check would fail if
+        // even one resource is stopped.
+        if (start.adopts()) {
             CallResult found = StatusPhase.ADOPTION.resultOf(
                     control.status(context.exec(), PackageToken.NONE, definition.status()));
             if (!found.equals(CallResult.OK)) {
@@ -333,8 +335,8 @@ final class PackageRun {
 
     /** Applies a changed control script or stop order to this run. Does not wait for the stop supervisor. */
     void update(PackageControl found, StopSupervisor.Order newOrder) {
-        // A run with resources keeps its original control. With changed parameters, an agent would stop something else
-        // and report success.
+        // If the old or the new control has resources, keep the old control. An agent that is called with changed
+        // parameters would stop something else and report success.
         PackageControl newControl =
                 found.resources().isEmpty() && control.resources().isEmpty() ? found : control;
         if (newControl.equals(control) && (isStopping || newOrder.equals(order))) {

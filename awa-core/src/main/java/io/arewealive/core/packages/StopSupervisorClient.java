@@ -105,7 +105,9 @@ final class StopSupervisorClient {
             made.close();
             throw e;
         }
-        supervisor = Optional.of(made); // publish it last: its exit proof must cover all runs
+        // Publish the supervisor only after all runs are registered with it, because its exit proof must cover all
+        // runs.
+        supervisor = Optional.of(made);
         return made;
     }
 

@@ -63,7 +63,9 @@ public final class UnservedPackages {
         List<KvWrite> all = new ArrayList<>(List.of(
                 new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0),
                 writes.put(events.report())));
-        view.implied().map(writes::put).ifPresent(all::add); // store it before its report is overwritten
+        // Also store the implied presence, if there is one, because this change overwrites the report from which that
+        // presence is derived.
+        view.implied().map(writes::put).ifPresent(all::add);
         return Optional.of(new Change(all, events.notices()));
     }
 }

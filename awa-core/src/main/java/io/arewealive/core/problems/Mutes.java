@@ -109,7 +109,9 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
      */
     public static Optional<String> startupGrace(TargetFacts facts, Instant lastHealthy, Instant now) {
         if (facts.failingSince().isPresent()) {
-            return Optional.empty(); // the failure's alert may already be open
+            // Do not excuse a failure that began earlier and was not muted, because the alert for that failure may
+            // already be open.
+            return Optional.empty();
         }
         for (HostNode node : facts.isLocal() ? facts.probers() : facts.hostNodes()) {
             Duration uptime = Duration.ofSeconds(node.status().uptimeSeconds().orElse(0));
@@ -162,8 +164,9 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     }
 
     /**
-     * Returns the cause if the node is in maintenance or down. The loss of a node does not explain an earlier failure,
-     * because that failure's alert would otherwise be resolved without a recovery.
+     * Returns the cause if the node is in maintenance or down. A node that is down does not excuse a failure that began
+     * before the node went down. Otherwise that failure's alert would be resolved although the target has not
+     * recovered.
      */
     private static Optional<String> nodeOutage(NodeStatus node, TargetFacts facts) {
         if (node.maintenance().isPresent()) {

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of the processes on this host, by process id. On Linux they are read from {@code /proc}, because the
- * methods of {@link ProcessHandle} do not return as long as the number of processes keeps growing. Other systems use
- * those methods.
+ * A snapshot of the processes on this host, by process id. On Linux, the processes are read from {@code /proc}, because
+ * the methods of {@link ProcessHandle} keep retrying, and do not return, while the number of processes is growing.
+ * Other systems use those methods.
  */
 public final class ProcessTable {
 

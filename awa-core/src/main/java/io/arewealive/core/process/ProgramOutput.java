@@ -9,8 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the first line of a program's output, where plugins put their verdict, and its end, where errors appear. It reads and discards the rest, so
- * that the program does not block.
+ * Keeps the first line and the tail of a program's output. Plugins print their result on the first line, and errors
+ * appear at the end. The rest is read and discarded, so that the program does not block.
  */
 final class ProgramOutput {
 

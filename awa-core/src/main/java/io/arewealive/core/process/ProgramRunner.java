@@ -184,7 +184,8 @@ public final class ProgramRunner implements AutoCloseable {
             boolean ended = process.waitFor(job.timeout().toNanos(), TimeUnit.NANOSECONDS);
             OptionalInt exitCode = ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
             boolean stays = job.mayLeaveProcesses() && exitCode.equals(OptionalInt.of(0));
-            // Wait for the relayed output, except after a package has started, because clients are waiting for it.
+            // Wait for the relayed output. Skip the wait after a successful package start, because clients are waiting
+            // for the package.
             if (relays.isPresent() && ended && !(stays && job.isOfPackage())) {
                 relays.get().await(OUTPUT_TIMEOUT, nanos);
             }

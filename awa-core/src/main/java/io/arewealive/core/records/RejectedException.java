@@ -22,15 +22,15 @@ public final class RejectedException extends RuntimeException {
     }
 
     /**
-     * Creates an exception whose message depends on the wording. {@link #getMessage} words the remedies as launcher
-     * commands.
+     * Creates an exception whose message contains remedies, which {@link #describe} can format for different readers.
+     * {@link #getMessage} shows the remedies as launcher commands.
      */
     public RejectedException(Advice message) {
         super(message.in(Wording.COMMANDS));
         this.message = message;
     }
 
-    /** Returns the message in the given wording. */
+    /** Returns the message, with its remedies formatted by the given {@link Wording}. */
     public String describe(Wording wording) {
         return message.in(wording);
     }

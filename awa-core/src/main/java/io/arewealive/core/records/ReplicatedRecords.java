@@ -84,7 +84,9 @@ public final class ReplicatedRecords {
     private void read(KvView view) {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);
-        long upTo = Math.max(view.totals().revision(), history.floor()); // may lack changes that the history dropped
+        // Keep the cache incomplete at least until the history's floor revision, because the view may lack changes that
+        // the history has already dropped.
+        long upTo = Math.max(view.totals().revision(), history.floor());
         cache.begin(entries, from, upTo);
     }
 

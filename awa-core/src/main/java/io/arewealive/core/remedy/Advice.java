@@ -1,13 +1,13 @@
 package io.arewealive.core.remedy;
 
 /**
- * A message that contains remedies, and whose wording is chosen later. Used by code that does not know its node's
- * {@link Wording}.
+ * A message that contains remedies, which are formatted later, for example as launcher commands or as Java calls. Used
+ * by code that does not know its node's {@link Wording}.
  */
 @FunctionalInterface
 public interface Advice {
 
-    /** Returns the text in this wording. */
+    /** Returns the message, with its remedies formatted by the given {@link Wording}. */
     String in(Wording wording);
 
     /** Creates a text that ends with a remedy. */

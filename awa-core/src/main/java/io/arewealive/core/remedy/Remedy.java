@@ -3,7 +3,7 @@ package io.arewealive.core.remedy;
 import io.arewealive.status.RemedyStyle;
 
 /**
- * An operation that a message recommends, worded in each {@link RemedyStyle}. {@link Remedies} and
+ * An operation that a message recommends, with one text for each {@link RemedyStyle}. {@link Remedies} and
  * {@link StartRemedies} create remedies, and a {@link Wording} chooses the text for a message.
  *
  * @param inApplication the text for an application's administrator, who cannot call Java methods

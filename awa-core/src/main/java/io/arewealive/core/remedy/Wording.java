@@ -3,23 +3,24 @@ package io.arewealive.core.remedy;
 import io.arewealive.status.RemedyStyle;
 
 /**
- * Chooses the text of remedies for the users of one node, based on the node's style and current state. Texts that must
- * be identical on all nodes do not use a wording; see {@link SharedTexts}.
+ * Formats the remedies in messages for the users of one node, for example as launcher commands or as Java calls. The
+ * text depends on the node's {@link RemedyStyle} and current state. Texts that must be identical on all nodes do not
+ * use this class; see {@link SharedTexts}.
  *
  * @param isForAdministrator true if the text is shown in the status or in a monitoring system; false if it is returned
  *     to the caller of a method
  */
 public record Wording(RemedyStyle style, boolean hasQuorum, boolean isForAdministrator) {
 
-    /** The wording of the launcher's own commands. */
+    /** Formats remedies as launcher commands. */
     public static final Wording COMMANDS = of(RemedyStyle.COMMANDS);
 
-    /** Creates the wording of the problems in the status. */
+    /** Creates an instance for the problems in the status, which an administrator reads. */
     public Wording(RemedyStyle style, boolean hasQuorum) {
         this(style, hasQuorum, true);
     }
 
-    /** Returns the wording of exceptions and refusals, which does not depend on the quorum. */
+    /** Returns an instance for exceptions and refusals. Its texts do not depend on the quorum. */
     public static Wording of(RemedyStyle style) {
         return new Wording(style, true, false);
     }

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The record of when the cluster last recovered automatically from the loss of its quorum. Until that time, the lost
- * nodes may have started scheduled runs whose records are gone, so earlier due times are skipped. If all nodes had
- * stopped cleanly, the record holds the time of the last stop instead.
+ * The record of when the cluster last recovered automatically from the loss of its quorum. Due times up to the recorded
+ * time are skipped, because the lost nodes may have started those runs and the run records may be gone. If all nodes
+ * had stopped cleanly, the record holds the time of the last stop instead.
  */
 public final class LastRecovery {
     private static final RecordType<Instant> RECORD =

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reports, on every node, the leader tasks that have failed or do not stop on any node. */
+/**
+ * Reports the leader tasks that have failed or that do not stop. Every node reports these problems, regardless of which
+ * node runs the task.
+ */
 public final class LeaderTaskProblems {
 
     private LeaderTaskProblems() {}

@@ -186,19 +186,19 @@ public final class LeadershipController {
             leaderships.hasWork(name, true);
         };
         Participation part = participate(name, options, how);
-        submit(how); // needed if this node was already participating
+        submit(how); // participate skips this action if the options are unchanged
         guard(
                 part,
                 acting,
                 ending.proof(),
                 ending.stop(),
-                UNLIMITED); // the lease is not released until the work is stopped
+                UNLIMITED); // no time limit: the lease is kept until the work has stopped
         return new Guarded(part);
     }
 
     /**
      * Returns the time until the lease of an externally stopped leadership may expire, or zero if it may already have
-     * expired. The lease also counts while the work is stopping for a handover.
+     * expired. The remaining time is also returned while the work is stopping for a handover.
      */
     public Duration leaseRemaining(String name, long token) {
         KeptLease lease = keptLeases.get(name);
@@ -276,8 +276,8 @@ public final class LeadershipController {
      * Adds a listener for work that runs in another process. If this node is lost, other nodes wait until that process
      * proves that the work has stopped, or for as long as stopping may take.
      *
-     * <p>If this node acquired the leadership before this call, it first releases the leadership without notifying the
-     * listener. Other nodes would not wait if this node were lost while it held that earlier lease.
+     * <p>A lease that this node acquired before this call does not make other nodes wait. This node therefore first
+     * releases such a lease, without notifying the listener.
      */
     void guard(
             Participation part, LeadershipListener listener, Supplier<String> proof, Duration stop, Duration allowed) {
@@ -422,8 +422,8 @@ public final class LeadershipController {
                 part.lost(stop.token());
                 if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
-                    // Ignore an expired master lease if no work depends on it, because every server is a candidate for
-                    // master.
+                    // Report an expired lease, except for the master lease when no work on this node depends on it.
+                    // Every server is a candidate for master, whether or not it has such work.
                     if (part.hasWork() || !stop.name().equals(LeadershipStatus.MASTER)) {
                         leaderships.expiredSince(stop.name()).ifPresent(nanos -> losses.expired(stop.name(), nanos));
                     }

@@ -111,8 +111,9 @@ public final class LeadershipStates {
     }
 
     /**
-     * Infers how a holder lost its leadership from the change that replaced or deleted its record. A change by another
-     * node means that the holder's process has exited, because nodes touch another holder's record only then.
+     * Infers how a holder lost its leadership from the change that replaced or deleted the holder record. A change by
+     * another node means that the holder's process has exited, because that is the only case in which a node changes
+     * another holder's record.
      */
     private static LeadershipEnd end(LeaderRecord holder, KvChange change) {
         if (change.value().isPresent()) {

@@ -32,7 +32,10 @@ final class ListenerCall {
         return Optional.of(report);
     }
 
-    /** Interrupts the call, unless the listener itself is closing the node and so is the calling thread. */
+    /**
+     * Interrupts the listener's thread. Does nothing if called on that thread, which happens when the listener itself
+     * closes the node.
+     */
     void interrupt() {
         if (!thread.equals(Thread.currentThread())) {
             thread.interrupt();

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's participation in the election for one leadership. Whether the node is the leader is determined by the
- * clock alone: it leads until its confirmed tenure runs out.
+ * This node's participation in the election for one leadership. The clock alone determines whether the node is the
+ * leader: the node leads until the deadline that the last confirmed claim or renewal has set.
  *
  * <p>One thread at a time notifies the listeners. After a loss, that thread reports when all listeners have handled the
  * loss, and only then is the lease released.
@@ -162,8 +162,8 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Returns the fencing token of the lost tenure if its tasks or listeners have been stopping for at least the given
-     * time; otherwise 0.
+     * Returns the fencing token of the lost leadership if its tasks or listeners have been stopping for at least the
+     * given time; otherwise 0.
      */
     long stoppingFor(Duration time) {
         long token = endingToken;
@@ -286,8 +286,8 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Returns true if a caller has seen the tenure with this token as expired, even if a late renewal has extended the
-     * tenure since.
+     * Returns true if a caller has found the leadership with this token expired. The result stays true even if a late
+     * renewal has extended the leadership since.
      */
     boolean hasLapsed(long token) {
         return lapsedToken == token;

@@ -78,8 +78,8 @@ final class RemoteHookSession implements StoppableListener {
     }
 
     /**
-     * Waits after a loss until the driver has stopped. A driver that has stopped polling is assumed to have stopped
-     * once its last granted time has elapsed.
+     * After a loss, waits until the driver has stopped. If the driver has stopped polling, it is assumed to have
+     * stopped once the time that this node last granted to it has elapsed.
      */
     @Override
     public synchronized void changed(boolean leads, long token) {

@@ -57,8 +57,8 @@ final class TaskFailureProblems {
         for (Candidate each : candidates) {
             NodeStatus node = online.get(each.node());
             if (node != null && !each.shownFailure().isEmpty()) {
-                // If the task fails only on this node, elections pass the node over, so it cannot show that it has been
-                // repaired. Its failure then persists.
+                // A failure persists until it has settled. It also persists while the task fails only on this node,
+                // because elections then skip the node, which gets no chance to show that it has been repaired.
                 boolean persists = !each.isFailureSettled() || (each.hasFailed() && worksElsewhere);
                 boolean isMuted = mutes.nodes().contains(node.name());
                 String subject = each.group().isEmpty() ? "leadership " + leadership : "group " + each.group();

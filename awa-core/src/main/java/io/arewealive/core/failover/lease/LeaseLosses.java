@@ -173,8 +173,8 @@ public final class LeaseLosses {
     }
 
     /**
-     * Returns the latest incident as a problem while it is recent. A single incident that the lack of a quorum caused
-     * is only informational, because every outage would otherwise raise a second alert.
+     * Returns the latest incident as a problem while the incident is recent. A single incident that was caused by a
+     * missing quorum is only informational, because every outage would otherwise raise a second alert.
      */
     public synchronized Optional<Problem> problem() {
         return latest.filter(Incident::isShown).map(Incident::problem);
@@ -233,8 +233,9 @@ public final class LeaseLosses {
         }
 
         /**
-         * Returns the advice on a lease that would have survived the gap. The lease is 1.5 times the gap, because a gap
-         * may begin just before a renewal, when the holder can rely on only two thirds of its lease.
+         * Returns the end of a message that states the length of a gap between confirmed renewals, and the lease
+         * duration that would have been enough. That duration is 1.5 times the gap, because a gap may begin just before
+         * a renewal, when the holder can rely on only two thirds of its lease.
          */
         private static String sufficientLease(long gapNanos) {
             long lease = (long) Math.ceil(gapNanos * 1.5e-9);

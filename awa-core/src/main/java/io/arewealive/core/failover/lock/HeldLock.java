@@ -28,8 +28,8 @@ final class HeldLock implements ClusterLock {
     private final Object extension = new Object();
 
     /**
-     * The current tenure. It is replaced after each confirmed request, and never modified once other threads can see
-     * it.
+     * Tracks until when the holder may rely on the lock. The object is replaced after each confirmed request, and is
+     * never modified once other threads can see it.
      */
     private volatile RenewedLease term;
 
@@ -181,8 +181,8 @@ final class HeldLock implements ClusterLock {
     }
 
     /**
-     * Starts a new tenure and returns true if the outcome confirms the request. Otherwise the previous tenure still
-     * applies.
+     * Handles the outcome of a lease request, and returns whether the outcome confirms the request. If it does, the
+     * lock's duration counts anew from {@code sentNanos}. Otherwise the previous deadline still applies.
      */
     private boolean answered(long sentNanos, Duration atMost, Outcome outcome) {
         var next = new RenewedLease(sentNanos, RenewedLease.Margins.ofLock(atMost));

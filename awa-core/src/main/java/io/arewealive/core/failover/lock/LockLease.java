@@ -86,8 +86,9 @@ final class LockLease {
     }
 
     private void replace(LockHolder content, Duration time, Duration timeout, Consumer<Outcome> then) {
-        // Move the expiry key to the new lease too, so that revoking the old lease deletes no key. The outcome carries
-        // the revision of the last change, which must be the change of the lock's key.
+        // Bind the key with the lock's expiry time to the new lease too, so that revoking the old lease deletes no key.
+        // Such a deletion would be the last change of the transaction. The outcome carries the revision of the last
+        // change, and that revision must belong to the lock's key.
         var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
         write(
                 List.of(new KvWrite.Grant(time), unknownEnd, set(content.withToken(token)), new KvWrite.Revoke(number)),
@@ -120,8 +121,8 @@ final class LockLease {
     }
 
     /**
-     * Reads the result of the write in doubt from the lock record. The record is final, because a write whose id the
-     * cluster has forgotten is never applied afterwards.
+     * Determines from the lock record whether the write in doubt was applied, after the cluster has forgotten the
+     * write's command id. The answer is final, because such a write is never applied later.
      */
     private void readBack() {
         context.snapshot()

@@ -125,7 +125,8 @@ final class LockQueue implements AutoCloseable {
 
     @Override
     public void close() {
-        // Fall back to the record, because a write with an unknown outcome may also have taken a place.
+        // If no place was confirmed, take the lease number from the waiter record. A write with an unknown outcome may
+        // have created a place.
         long number = place.map(Outcome.Done::lease)
                 .orElseGet(() -> context.records().snapshot().lease(WAITERS, ticket));
         if (number != 0) {

@@ -53,7 +53,9 @@ public record LockRequest(
                 renewals = renewing.apply(locked);
                 locked.run(task);
             } finally {
-                renewals.close(); // only after the release, so that a closing node waits for it
+                // Close the registration only after the lock's release has begun, so that a closing node waits for the
+                // release.
+                renewals.close();
             }
         }
         return attempt;

@@ -32,7 +32,9 @@ final class LockTurns {
         var waiter = new Waiter(lock, place, isTurn, new CompletableFuture<>());
         waiters.add(waiter);
         try {
-            wakeIfDue(waiter); // the change may have come before the registration
+            // Check the condition once now. It may have become true before this waiter was added, and then no later
+            // change would wake the waiter.
+            wakeIfDue(waiter);
             waits.completes(waiter.woken(), Math.max(0, nanos));
         } finally {
             waiters.remove(waiter);

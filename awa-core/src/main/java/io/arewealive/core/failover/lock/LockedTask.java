@@ -45,9 +45,11 @@ public final class LockedTask {
     }
 
     /**
-     * Marks the task as finished, and returns true if the lock was lost. The caller then receives an exception, so the
-     * interrupt status is cleared. It is set again if the thread was also interrupted because its leadership or job run
-     * was stopped.
+     * Marks the task as finished, and returns whether the lock was lost.
+     *
+     * <p>If the lock was lost, the thread's interrupt status is cleared, because the caller receives an exception
+     * instead. The status is set again if the thread was also interrupted because its leadership or job run was
+     * stopped.
      */
     private synchronized boolean end() {
         hasEnded = true;

@@ -232,8 +232,9 @@ public final class HeldAddresses {
     }
 
     /**
-     * Renews the addresses between network waits, because waiting for each of several addresses can take longer than
-     * their lifetime. A failure is ignored, because the regular renewal reports it.
+     * Renews the addresses if a renewal is due. Called between waits for the network, because the waits for several
+     * addresses can add up to more than the address lifetime. A failure is ignored, because the regular renewal reports
+     * it.
      */
     private void renewIfDue(List<PlacedAddress> assigned) throws InterruptedException {
         if (nanos.getAsLong() - renewedNanos >= RENEWAL_NANOS) {

@@ -24,8 +24,8 @@ public final class PreviousSupervisors {
     private static final Duration MARGIN = Duration.ofMinutes(2);
 
     /**
-     * How many stop timeouts one package can take. A supervisor tries a stop twice, and each attempt may be followed by
-     * a status check with the same timeout.
+     * How long a supervisor may take to stop one package, as a multiple of the stop timeout. A supervisor tries a stop
+     * twice, and each attempt may be followed by a status check with the same timeout.
      */
     private static final int LIMITS_PER_STOP = 4;
 
@@ -34,8 +34,8 @@ public final class PreviousSupervisors {
     private final Map<Path, Long> pids = new HashMap<>();
 
     /**
-     * Finds the supervisors that use these directories, and tells them to stop retrying failed stops, which this
-     * process takes over.
+     * Finds the supervisors that use these directories, and tells them not to retry failed stops anymore. This process
+     * takes over the retries.
      */
     public PreviousSupervisors(Threads threads, List<Path> directories) {
         this.threads = threads;

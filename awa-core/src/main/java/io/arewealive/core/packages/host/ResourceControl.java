@@ -271,9 +271,9 @@ record ResourceControl(
         }
 
         /**
-         * Stops a resource that is already running, and returns the failure, if any. A resource that was started
-         * manually since the last probe must not be adopted, because it would use the directory beneath a mount that
-         * starts before it.
+         * Stops a resource if it is already running, and returns the failure, if any. A resource that was started
+         * manually since the last probe must not be adopted. If an earlier resource of the package mounts a file
+         * system, the adopted resource would keep using the directory beneath the mount.
          */
         private Optional<Execution> stopIfRunning(Resource resource) throws InterruptedException {
             if (!runs(stateOf(resource, call(resource, ResourceAction.MONITOR, Duration.ZERO)))) {
@@ -315,7 +315,7 @@ record ResourceControl(
                 ResourceState state = stateOf(resource, status);
                 if (state instanceof ResourceState.Degraded) {
                     worst = new ResourceState.Degraded(resource.label() + " is degraded" + reason(resource, status));
-                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) { // a stop would also fail
+                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) { // only degraded: a stop would fail
                     worst = new ResourceState.Degraded(resource.label() + " is unknown: its agent is missing");
                 } else if (state instanceof ResourceState.Unknown) {
                     return StatusAnswers.uncheckable(describeFailure(resource, status));

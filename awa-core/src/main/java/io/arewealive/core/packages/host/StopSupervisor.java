@@ -45,8 +45,8 @@ public final class StopSupervisor implements AutoCloseable {
     /** The name of the file with the supervisor's process id. */
     static final String PID = "pid";
     /**
-     * The name of the file that tells the previous process's supervisor to leave the packages that it could not stop to
-     * the new process.
+     * The name of a marker file that a new server process creates. The marker tells the previous process's supervisor
+     * not to retry failed stops, because the new process takes over these packages.
      */
     static final String SUCCESSOR_MARK = "next";
 
@@ -141,8 +141,8 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /**
-     * Returns true if the supervisor is still running after a short wait. The wait lets a supervisor exit that has
-     * stopped responding because its work is done.
+     * Waits briefly for the supervisor to exit, and returns true if it is still running. A supervisor that has finished
+     * its work stops responding just before it exits, and the wait gives it time to exit.
      */
     public boolean keepsRunning() throws InterruptedException {
         return !process.waitFor(EXIT_GRACE.toMillis(), TimeUnit.MILLISECONDS);

@@ -118,14 +118,14 @@ public final class PackageVariables {
     private boolean ignoresLink() {
         boolean ignores = flag(IGNORE_LINK, false);
         if (!ignores) {
-            values.remove(IGNORE_LINK); // servers of earlier versions reject this variable
+            values.remove(IGNORE_LINK); // omit the default, because earlier versions reject this variable
         }
         return ignores;
     }
 
     private boolean watchdog(boolean isFallback) {
         if (!isFallback && !flag(WATCHDOG, false)) {
-            values.remove(WATCHDOG); // servers of earlier versions reject this variable
+            values.remove(WATCHDOG); // omit the default, because earlier versions reject this variable
             return false;
         }
         if (freezesOnQuorumLoss()) {

@@ -297,8 +297,8 @@ public final class PackageView {
     }
 
     /**
-     * Returns the presences in which the package may be running. A presence on a lost node is left out if its lease has
-     * expired and no better evidence of the stop, such as fencing, can be expected.
+     * Returns the presences in which the package may be running. A presence on a lost node is omitted once its lease
+     * has expired, unless better evidence of the stop, such as fencing, can be expected.
      */
     public Stream<Presence> unconfirmed() {
         return presences()

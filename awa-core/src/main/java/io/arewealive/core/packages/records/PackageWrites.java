@@ -22,7 +22,9 @@ public record PackageWrites(PackageView view) {
     public Change presence(Presence next) {
         Optional<Presence> previous = view.presence(next.node());
         List<KvWrite> writes = new ArrayList<>(List.of(requireDefinition(), put(next)));
-        if (!next.mayRun()) { // also halt the report, which would otherwise imply the presence again
+        // If the package is stopped, also mark the node's report as halted. Otherwise the report would again imply a
+        // presence in which the package may be running.
+        if (!next.mayRun()) {
             previous.flatMap(this::reportOf)
                     .filter(PackageReport::mayRun)
                     .ifPresent(report -> writes.add(put(report.over(view.now()))));

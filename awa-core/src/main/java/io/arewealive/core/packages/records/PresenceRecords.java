@@ -33,7 +33,8 @@ public final class PresenceRecords {
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
-                    // Also set for a slow stop, because earlier versions never presume that a frozen run has stopped.
+                    // Set "frozen" for a slow stop too. Earlier versions never presume that a frozen run has stopped,
+                    // so the flag makes them wait for the slow stop.
                     .putIfSet("frozen", presence.run().isUnbounded())
                     .putIfSet(
                             "onlySlow",

@@ -90,9 +90,9 @@ public final class CandidacyRules {
     }
 
     /**
-     * Returns true if an operator has moved the package to this node during the pause after a failure here. This node
-     * must not be a candidate yet: the holder would stop the package although this node cannot claim it, and would not
-     * repeat the move.
+     * Returns true if an operator has moved the package to this node while this node is pausing after a failure of the
+     * package. This node must not become a candidate until the pause is over. Otherwise the holder would stop the
+     * package for a node that cannot claim it yet, and the holder attempts each move only once.
      */
     private boolean isMovedHereTooSoon(PackageStep step) {
         return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
@@ -110,9 +110,9 @@ public final class CandidacyRules {
     }
 
     /**
-     * Returns true if this node may join the election now. A new candidate releases the lease of its previous process,
-     * so the package must first be recorded as stopped or kept on this node. The node also gives a preferred node a
-     * short time to join first.
+     * Returns true if this node may join the election now. The package must first be recorded as stopped or kept on
+     * this node, because joining releases the lease of this node's previous process. This node also gives a preferred
+     * node a short time to join first.
      */
     private boolean mayEnter(PackageStep step) {
         if (step.isKeptHere()) {
@@ -168,8 +168,8 @@ public final class CandidacyRules {
     }
 
     /**
-     * Records that the run has failed on this node. The package is then not leaving because of the node's maintenance,
-     * so it must not return.
+     * Records that the run has failed on this node, which ends the {@link MaintenanceMove}. The package now leaves
+     * because of the failure and not because of this node's maintenance, so it must not return.
      */
     void runFailed() {
         maintenanceMove.end();

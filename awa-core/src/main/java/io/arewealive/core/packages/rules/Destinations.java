@@ -36,7 +36,10 @@ public record Destinations(PackagesSnapshot packages, List<String> group) {
                 .toList();
     }
 
-    /** Returns whether a node in maintenance offers to take the package back; see {@link MaintenanceMove}. */
+    /**
+     * Returns true if a node in maintenance is a candidate, and so offers to take the package back; see
+     * {@link MaintenanceMove}.
+     */
     boolean hasReturningNode() {
         return candidates()
                 .filter(node -> packages.isNode(

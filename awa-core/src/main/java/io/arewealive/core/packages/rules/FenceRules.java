@@ -95,8 +95,9 @@ final class FenceRules {
     }
 
     /**
-     * Returns true if another package is responsible for fencing the host. One agent call covers all packages of a lost
-     * host, so the call is made for the first package by name that another node can take over.
+     * Returns true if another package is responsible for fencing the host. One call of the fence agent covers all
+     * packages of a lost host. Of the packages that another node can take over, the first one by name is responsible
+     * for that call.
      */
     private static boolean isLeftToOtherPackage(PackageStep step, Presence presence) {
         return step.usesAgent(presence)

@@ -53,10 +53,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     static final Duration PROBATION = Duration.ofMinutes(1);
 
     /**
-     * A reason to move a package to another node, although this node can run it.
+     * A reason to move a package to another node, although this node can run the package.
      *
-     * @param reason identifies the move. Each move is made only once, so a package that returns because it could not
-     *     run on the other node stays here
+     * @param reason identifies the move. Each move is made only once. If the package cannot run on the other node and
+     *     returns, it therefore stays on this node
      * @param steady how long the reason must persist before the move
      * @param rest how long this node waits before it claims the package again
      */
@@ -71,11 +71,15 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     Optional<LeadershipOptions> options(String name, boolean mayReturn, Predicate<String> isObeyed) {
         PackageView view = packages.view(name);
         Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
-        if (keeper.isPresent()) { // that node needs the lease to adopt the package, even if only to stop it
+        // If a node has left the package running, only that node is a candidate. That node needs the lease to adopt the
+        // package, even if it then only stops the package.
+        if (keeper.isPresent()) {
             return keeper.filter(packages.status().viewerId()::equals).map(any -> options(MOVED_PRIORITY));
         }
 
-        if (desiredState(name).run() && isInMaintenance(name)) { // the package stays where it is
+        // A package in maintenance stays where it is, so only the node that holds it or is about to restart it is a
+        // candidate.
+        if (desiredState(name).run() && isInMaintenance(name)) {
             return isHere(name) || isResuming(name)
                     ? Optional.of(options(priority(name, packages.self())))
                     : Optional.empty();
@@ -333,7 +337,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
 
     private Optional<Move> better(String name) {
         int own = Math.max(
-                priority(name, packages.self()), plan(name).priorityOf(packages.self())); // ignore own failed start
+                priority(name, packages.self()), plan(name).priorityOf(packages.self())); // ignore a failed start here
         return plan(name).failback()
                 ? packages.status().nodes().stream()
                         .filter(node -> priority(name, node.name()) > own && isReadyFor(name, node.name()))

@@ -115,7 +115,7 @@ record PackageStep(
                 placement.packages().incarnationOf(id));
     }
 
-    /** Returns true if a node is not lost, and is one that writes {@link Presence} records. */
+    /** Returns true if a node is not lost and writes {@link Presence} records. */
     boolean isReporting(NodeId node) {
         return placement.packages().incarnationOf(node) != 0 && !view.isLost(node);
     }

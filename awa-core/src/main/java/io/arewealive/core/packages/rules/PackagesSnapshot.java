@@ -195,8 +195,8 @@ public record PackagesSnapshot(
     }
 
     /**
-     * Returns true if the package has failed on another node. This node may be the only one that can run the package,
-     * so its restart must not wait for further attempts elsewhere.
+     * Returns true if the package has failed on another node. A closing node then stops waiting for the handover. It
+     * may be the only node that can run the package, so further attempts on other nodes must not delay its restart.
      */
     private boolean hasFailedElsewhere(PackageView view) {
         return view.lastFailure().isPresent()
@@ -204,9 +204,9 @@ public record PackagesSnapshot(
     }
 
     /**
-     * Returns true if other nodes are waiting for a probe from this node. A closing node that has stopped all its
-     * packages does not probe anymore. If a command starts a new probe round in the meantime, the other nodes start
-     * nothing until this node has left.
+     * Returns true if other nodes are waiting for a probe from this node. A closing node stops probing once it has
+     * stopped all its packages. If an operator command then starts a new probe round, the other nodes cannot start the
+     * package until this node has left the cluster.
      */
     private boolean isOwnProbeAwaited() {
         return definitions.keySet().stream()

@@ -31,7 +31,9 @@ final class PresenceRules {
      */
     void observe(PackageStep step) {
         State stored = stored(step).state();
-        if (stored == State.STOPPED || !step.view().definition().scripted()) { // no node takes an address in use
+        // A late stop is harmless for a package that consists only of addresses, because no node takes an address that
+        // is still in use.
+        if (stored == State.STOPPED || !step.view().definition().scripted()) {
             wasLate = false;
         } else {
             wasLate |= probes.isStray() || runs.isOverdue(step) || (stored == State.PRESUMED && isStillRunning(step));

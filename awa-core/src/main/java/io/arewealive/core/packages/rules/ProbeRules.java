@@ -209,7 +209,9 @@ final class ProbeRules {
         }
         problem = result.message() + (stops > 0 ? stopFailure : "");
         if (result.kind() == CallResult.Kind.IMPAIRED && !isStray()) {
-            inability = inability.or(result::problem); // it is stored, so keep the first of the varying texts
+            // Keep the first message. The message is stored, and its text may differ from one probe to the next, which
+            // would change the record each time.
+            inability = inability.or(result::problem);
             unable(requestedRound);
             pause(step, MAX_RETRY);
             return;

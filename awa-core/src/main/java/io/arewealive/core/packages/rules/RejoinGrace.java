@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Gives the nodes that are still absent when the quorum returns some time to report before they are fenced. For
- * example, the ports of a restarted switch come up seconds apart, and the holder behind the last port stopped its
- * package long ago.
+ * Delays the fencing of nodes that are still absent when the quorum returns, so that they have time to report. For
+ * example, the ports of a restarted switch come up seconds apart. A holder behind the last port has long since stopped
+ * its package, and only needs to reconnect to report that.
  *
  * <p>A mere Raft election grants no grace period, because the lost holder may have been the Raft leader. Not
  * thread-safe.

@@ -58,8 +58,8 @@ final class RunRules {
     private OptionalLong keepNanos = OptionalLong.empty();
 
     /**
-     * True while the stop supervisor may not know the run, which is from before the run is detached until after it is
-     * adopted.
+     * True while the run may not be registered with the stop supervisor. The flag is set before a run is detached, and
+     * stays set until after the adoption.
      */
     private boolean isKept;
 
@@ -117,8 +117,8 @@ final class RunRules {
     }
 
     /**
-     * Detaches the run if the server is closing and the package should keep running, once the presence records that.
-     * Returns true if the stop must be held back in the meantime.
+     * Leaves the package running if the server is closing and the package should keep running. The run is detached only
+     * after the stored presence says that it is kept. Returns true while the stop must be held back.
      */
     boolean keep(PackageStep step) {
         boolean isUp = isRunning() || (isKept && phase == Phase.STARTING);
@@ -160,7 +160,9 @@ final class RunRules {
     private boolean mayStart(PackageStep step, Lease lease) {
         if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())
                 || step.local().hasExpiredSupervisor()) {
-            candidacy.resign(step, SHORT_DELAY); // the old supervisor's exit proof would end this lease
+            // Give up a lease that was claimed for a stop supervisor that has since expired or been replaced. That
+            // supervisor's exit proof would make other nodes release the lease.
+            candidacy.resign(step, SHORT_DELAY);
             return false;
         }
         if (step.placement().relations().apart(step.view().name()).stream().anyMatch(step.local()::runs)) {
@@ -242,8 +244,8 @@ final class RunRules {
     }
 
     private void watch(PackageStep step, Lease lease) {
-        // Stop if the presence has changed. The stop supervisor may have tried to stop the package, successfully or
-        // not, although the lease has survived.
+        // Stop the package if the stored presence no longer says STARTED or KEPT. The stop supervisor may have tried to
+        // stop the package, successfully or not, even though this node still holds the lease.
         if (step.view()
                 .own()
                 .filter(own -> own.state() != Presence.State.STARTED && own.state() != Presence.State.KEPT)
@@ -367,7 +369,9 @@ final class RunRules {
         plannedStop = Optional.empty();
         stopProblem = result.problem();
         if (!result.isOk()) {
-            run = describe(step, run.token(), run.failureDigest()); // void an earlier supervisor's proof
+            // Update the run with the current stop supervisor's digest, so that an earlier supervisor's exit proof does
+            // not count as proof of this stop.
+            run = describe(step, run.token(), run.failureDigest());
             step.decide(new PackageDecision.Warn(result.message()));
             reports.addIfChanged(step, run, PackageState.BLOCKED, stopProblem);
             return;

@@ -27,8 +27,8 @@ public enum StatusPhase {
     /** A server's adoption of a package that its previous process has left running. The first regular check follows. */
     ADOPTION,
     /**
-     * A periodic check, which expects the package to be running. If the status command cannot be started, the package
-     * is not stopped, because the stop would also fail.
+     * A periodic check, which expects the package to be running. If the status command cannot be started, the result is
+     * IMPAIRED and AWA does not stop the package, because the stop would also fail.
      */
     CHECK;
 

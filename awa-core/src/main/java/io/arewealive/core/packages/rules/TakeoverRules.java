@@ -163,7 +163,9 @@ final class TakeoverRules {
     private Optional<Proposal> resolve(PackageStep step, Presence presence) {
         PackageView view = step.view();
         NodeId node = presence.node();
-        if (presence.state() == State.UNANSWERED) { // treat a node that is gone as if it had never been online
+        // A node that has not answered a probe and is now gone counts as if it had never been online, so the holder
+        // presumes that the package is stopped there.
+        if (presence.state() == State.UNANSWERED) {
             return step.isHolder() && !step.isReporting(node)
                     ? write(step, presence.in(State.PRESUMED))
                     : Optional.empty();
@@ -226,8 +228,8 @@ final class TakeoverRules {
         if (presence.outlastsNode()) {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
-        // Trust a replacement's probe only if there is no real fence, because a different machine may have the address
-        // now.
+        // A new node with the lost node's name and address may have found the package stopped. Trust that probe only if
+        // the package has no real fence, because the address may now belong to a different machine.
         if (presence.failedFences() == 0 && !step.hasRealFence(presence) && isStoppedAtSameAddress(step, presence)) {
             return write(step, presence.in(State.STOPPED));
         }
@@ -246,9 +248,11 @@ final class TakeoverRules {
     }
 
     /**
-     * Proposes to record the package as presumably stopped. If a stop failure is already recorded, the digests are
-     * removed, so that the same failure does not count again after the watchdog reset. Otherwise they are kept, because
-     * a failure report that arrives later shows that the host was not reset.
+     * Proposes to record the package as presumably stopped.
+     *
+     * <p>If a failed stop is already recorded, the stop supervisor's digests are removed from the presence, so that the
+     * same failure does not count again after the watchdog reset. Otherwise the digests are kept, because a failure
+     * report that arrives later shows that the host was not reset.
      */
     private static Proposal presume(PackageStep step, Presence silent) {
         Presence.Run run = silent.state() == State.STOP_FAILED ? silent.run().unsupervised() : silent.run();
@@ -259,8 +263,9 @@ final class TakeoverRules {
     }
 
     /**
-     * Returns how long to wait before fencing. A fence agent powers off a lost host without waiting for the stop,
-     * unless only the server has exited, in which case a stop report is likely to arrive and spare the host.
+     * Returns how long to wait before fencing. A fence agent powers off a lost host immediately, without waiting for
+     * the stop. If only the server process has exited, fencing waits briefly, because a stop report is likely to arrive
+     * and make fencing unnecessary.
      */
     private static Duration fenceDelay(PackageStep step, Presence presence, Duration delay) {
         if (step.usesAgent(presence) && step.view().isLost(presence.node())) {

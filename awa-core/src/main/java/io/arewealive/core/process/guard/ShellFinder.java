@@ -48,7 +48,10 @@ public final class ShellFinder {
         this.inherits = inherits;
     }
 
-    /** Returns a finder whose shells inherit the {@link ProgramEnvironment}, byte for byte. Other shells inherit only the path. */
+    /**
+     * Returns a finder whose shells inherit the {@link ProgramEnvironment}, byte for byte. By default, shells inherit
+     * only the path.
+     */
     public ShellFinder inheritingEnvironment() {
         return new ShellFinder(path, true);
     }

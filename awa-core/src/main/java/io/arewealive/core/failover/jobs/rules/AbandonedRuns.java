@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records an unknown outcome for runs whose process has exited or whose lease has expired, even if this node has not
- * registered their jobs. After a process exit, the next run then need not wait for the lease to expire. Without this
- * write, nodes with older AWA versions would wait for as long as the run's node is online.
+ * Records an unknown outcome for runs whose process has exited or whose lease has expired. This node does so even for
+ * jobs that it has not registered.
+ *
+ * <p>After a process exit, the write also releases the lease, so that the next run need not wait for the lease to
+ * expire. Nodes with older AWA versions depend on the write too: without it, they would wait for the run for as long as
+ * the run's node is online.
  */
 final class AbandonedRuns {
 

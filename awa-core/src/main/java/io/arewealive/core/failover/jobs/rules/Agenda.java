@@ -74,8 +74,8 @@ final class Agenda {
         if (written.size() >= BURST) {
             burstNanos = OptionalLong.of(nowNanos);
         }
-        // A burst lasts for a while, because with a limit on concurrent runs most of its changes arrive in small
-        // portions.
+        // Treat changes that follow shortly after a burst as part of that burst. With a limit on concurrent runs, most
+        // changes of a burst arrive in small portions.
         boolean isBurst = burstNanos.isPresent() && nowNanos - burstNanos.getAsLong() < BURST_DELAY_NANOS;
         for (String name : written) {
             ScheduledJob job = local.get(name);

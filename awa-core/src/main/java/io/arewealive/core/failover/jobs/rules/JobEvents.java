@@ -29,8 +29,11 @@ public final class JobEvents {
     }
 
     /**
-     * Returns the record and the event for a finished run. A failed attempt that will be retried only produces an
-     * event, and counts as a job failure only if it hung. No event is produced for a job that is already failing.
+     * Returns the run record and the event, if any, for a finished run.
+     *
+     * <p>A failed attempt that will be retried produces an event, but does not mark the job as failing. If the attempt
+     * hung, or no retry follows, the job is marked as failing and no event is produced. A job that is already failing
+     * produces no event either.
      */
     static End ofEnd(JobEntry entry, ScheduledRun run) {
         Optional<Instant> before = entry.run().flatMap(ScheduledRun::failingSince);

@@ -63,8 +63,9 @@ final class JobRegistrations {
     }
 
     /**
-     * Returns true if this node must write the job record. If the nodes' definitions differ, the definition of the last
-     * node in the record applies while that node is online.
+     * Returns true if this node must write the job record. If the nodes define the job differently, the stored
+     * definition belongs to the last node that the record lists. Other nodes do not replace that definition while that
+     * node is online.
      */
     private static boolean isOutdated(ScheduledJob job, JobEntry entry, JobSnapshot snapshot) {
         StoredJob stored = entry.jobOrDefault();

@@ -54,8 +54,9 @@ public record JobSnapshot(
     }
 
     /**
-     * Returns {@code skippedUntil} if a due time after {@code done} was skipped, and otherwise {@code done}. A recovery
-     * that skipped nothing therefore does not restart a fixed delay.
+     * Returns the time up to which due times count as done, including the due times that a cluster recovery has
+     * skipped. The result is {@code skippedUntil} if the recovery skipped a due time after {@code done}, and otherwise
+     * {@code done}. A recovery that skipped nothing therefore does not restart a fixed delay.
      */
     Instant withSkipped(DueTimes times, Instant done) {
         return done.isBefore(skippedUntil) && !times.after(done).isAfter(skippedUntil) ? skippedUntil : done;

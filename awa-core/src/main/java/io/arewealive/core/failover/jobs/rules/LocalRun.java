@@ -62,8 +62,8 @@ final class LocalRun {
     }
 
     /**
-     * Returns the run's lease with the duration that it would have under the given node timing. Empty if that duration
-     * is not shorter, or if the run has finished.
+     * Returns the shorter lease that this run would have under the given lease timing. Empty if that timing does not
+     * shorten the lease, or if the run has finished.
      */
     Optional<ShorterLease> leftBehind(LeaseTiming node) {
         Duration time =

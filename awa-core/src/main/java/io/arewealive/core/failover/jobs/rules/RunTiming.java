@@ -39,14 +39,18 @@ record RunTiming(Duration lease) {
     }
 
     /**
-     * Returns how long a run relies on a confirmed renewal. This exceeds the job lease, because a pause may begin just
-     * before the next renewal, and that renewal must still be confirmed after the pause.
+     * Returns how long a run may continue after a renewal was sent, provided that the renewal was confirmed. This time
+     * exceeds the job lease, because a process pause may begin just before the next renewal, and that renewal must
+     * still be confirmed after the pause.
      */
     Duration tenure() {
         return renewal().plus(lease).plus(CONFIRMATION_TIME);
     }
 
-    /** Returns the duration of the lease in the store. The time beyond the tenure is for stopping the run and for clock drift. */
+    /**
+     * Returns the duration of the lease in the store. It is longer than {@link #tenure}, to allow for stopping the run
+     * and for clock drift.
+     */
     Duration timeToLive() {
         return tenure().plus(lease.dividedBy(10));
     }

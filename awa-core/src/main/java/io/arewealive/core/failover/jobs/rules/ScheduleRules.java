@@ -145,7 +145,10 @@ public final class ScheduleRules {
         }
     }
 
-    /** Reports the latest time at which the cluster may have forgotten its leases. */
+    /**
+     * Reports the latest time at which the cluster may have forgotten its leases. If the time has changed, the claims
+     * and runs from up to that time are discarded; see {@link #leasesLost}.
+     */
     public void leasesLostAt(OptionalLong nanos) {
         if (!nanos.equals(leasesLostAt)) {
             leasesLostAt = nanos;
@@ -172,8 +175,9 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns how long after the removal of a job the rules interrupt its run. If the result is empty, the caller must
-     * interrupt the run, and the task's own result determines the outcome.
+     * Returns how long the rules let a run continue after its job is removed, before they interrupt the run. Empty if
+     * the rules do not interrupt the run. The caller must then interrupt it, and the task's own result determines the
+     * outcome.
      */
     public static Optional<Duration> timeAfterRemoval(JobOptions options) {
         return options.stopTimeout().or(() -> options.isRerunIfLost() ? Optional.of(Duration.ZERO) : Optional.empty());
@@ -260,8 +264,8 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns the normal, shorter leases for unfinished runs whose leases were lengthened by the node's long lease or
-     * for a debugger.
+     * Returns the shorter leases that a closing node should set for its unfinished runs. Covers the runs whose leases
+     * are longer than normal, either because this node uses a long lease or because it is being debugged.
      */
     public List<ShorterLease> leftBehind() {
         return jobs.values().stream()
@@ -417,7 +421,8 @@ public final class ScheduleRules {
         boolean hasLease =
                 entry.lease().filter(each -> each.number() == local.token).isPresent();
         Optional<ScheduledRun> own = entry.run().filter(local.run()::isSameAs);
-        // A node with an older AWA version may replace the run record even though the lease exists.
+        // Treat the run as lost if its lease is gone, or if the run record describes another run. A node with an older
+        // AWA version may replace the run record even though the lease exists.
         if (!hasLease || (entry.run().isPresent() && own.isEmpty())) {
             local.lose();
         }
@@ -482,7 +487,8 @@ public final class ScheduleRules {
     private Optional<NextRun> next(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, Instant wall) {
         DueTimes times = job.definition.times();
         boolean catchesUp = job.definition.stored().catchesUp() || queue.contains(job.name);
-        // If a run lost its lease before it started, its due time is still due.
+        // If this process claimed the first attempt of a run but lost the lease before starting it, do not count the
+        // run's due time as done.
         Instant done = entry.run()
                 .filter(run ->
                         isClaimedOnly(job, run, snapshot) && run.attempt().number() == 1)
@@ -494,8 +500,8 @@ public final class ScheduleRules {
 
     private void claim(
             ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, long nowNanos, Instant wall) {
-        // A requested run whose due time is ahead of this clock gets no claim delay. Its start time moves with the
-        // clock, so the delay would not elapse.
+        // Skip the claim delay for a requested run whose due time is ahead of this node's clock. The start time of such
+        // a run advances with the clock, so a delay that is added to the start time would never elapse.
         boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
         job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
         Instant turn = hasTurn

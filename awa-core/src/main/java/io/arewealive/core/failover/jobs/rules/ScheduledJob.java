@@ -34,7 +34,9 @@ final class ScheduledJob {
     OptionalLong stopNanos = OptionalLong.empty();
 
     private Instant lastSeenDue = Instant.MIN;
-    /** Since when the node of an unleased run in progress has not been online. */
+    /**
+     * When this node first saw that the node of a run in progress is not online. Used only for a run without a lease.
+     */
     Optional<Long> absentSinceNanos = Optional.empty();
 
     /** The registration of a job; see {@link ScheduleRules#enter}. */

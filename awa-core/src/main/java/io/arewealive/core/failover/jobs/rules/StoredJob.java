@@ -49,8 +49,9 @@ public record StoredJob(
     }
 
     /**
-     * Returns a copy in which {@code since} and {@code requested} are cleared if the given run satisfies them.
-     * Otherwise these due times would run again if the run record were deleted.
+     * Returns a copy without the due times that the given run has covered. {@code since} is cleared if the run used the
+     * current schedule, and {@code requested} is cleared unless it is later than the run's due time. If these fields
+     * were kept, their due times would run again after a deletion of the run record.
      */
     public StoredJob after(ScheduledRun run) {
         boolean isSameSchedule = DueTimes.isSame(run.schedule(), definition.schedule());

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The timing on which the holder of one lease may rely while {@code awa.lease} changes. This timing is never longer
- * than the lease in the store, whichever pending write is applied.
+ * Tracks the lease timing on which a holder may rely while {@code awa.lease} changes. The holder never relies on a
+ * longer lease than the store has, no matter which pending write is applied.
  *
  * <p>For a change from 2 s to 15 s, the holder first changes the lease in the store, and relies on 15 s once that
- * change is confirmed. For a change from 15 s to 2 s, the holder immediately relies on only 2 s for further renewals,
- * and changes the lease in the store once the tenure of the earlier renewals has elapsed.
+ * change is confirmed. For a change from 15 s to 2 s, the holder immediately relies on only 2 s for further renewals.
+ * It changes the lease in the store once the time that the earlier renewals guaranteed has elapsed.
  */
 final class GrantedTiming {
 
@@ -52,8 +52,8 @@ final class GrantedTiming {
     }
 
     /**
-     * Moves toward the wanted timing. A shorter timing applies immediately, and a longer timing only once the store has
-     * it.
+     * Updates the timing on which the holder relies. A shorter wanted timing applies immediately. A longer one applies
+     * only once the lease in the store has that timing.
      *
      * @param untilNanos until when the holder already relies on the lease
      */

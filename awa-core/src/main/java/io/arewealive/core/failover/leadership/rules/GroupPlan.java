@@ -28,9 +28,9 @@ import java.util.TreeMap;
 final class GroupPlan {
 
     /**
-     * How much a failed task adds to the load of the node on which it failed. The task has also raised the count of the
-     * node that took it over, so a weight of 2 is needed to keep the failing node from getting a healthy task in
-     * exchange.
+     * How much a failed task adds to the load of the node on which it failed. When another node takes the task over,
+     * the failing node has one leadership fewer and the other node has one more. A weight of 2 makes up for both, so
+     * that the failing node does not get a healthy task in exchange.
      */
     private static final int FAILURE_WEIGHT = 2;
 

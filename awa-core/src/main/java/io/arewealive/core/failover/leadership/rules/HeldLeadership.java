@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The state of one leadership on this node, from waiting for a tenure to releasing it. The stages follow each other in
- * order, with three exceptions: a failed claim returns to {@code WAITING}, a lease that is found in the holder record
- * needs no claim, and work that never started needs no stop.
+ * The state of one leadership on this node, from waiting for the leadership to releasing it. The stages follow each
+ * other in order, with three exceptions: a failed claim returns to {@code WAITING}, a lease that is found in the holder
+ * record needs no claim, and work that never started needs no stop.
  */
 final class HeldLeadership {
     /** The phase of this node's participation. */
@@ -23,7 +23,7 @@ final class HeldLeadership {
         CLAIMING,
         /** This node holds the lease. */
         HOLDING,
-        /** The tenure is over, and the work on this node is being stopped. */
+        /** This node no longer leads, and its work is being stopped. */
         STOPPING,
         /** The work on this node has stopped, but the lease may still exist. */
         RELEASING
@@ -54,11 +54,14 @@ final class HeldLeadership {
     private RenewedLease lease;
     private Optional<LeaderRecord> holder = Optional.empty();
 
-    /** The end of the tenure that was last announced to the application; empty before the first announcement. */
+    /**
+     * The time until which this node leads, as last announced to the application; empty before the first announcement.
+     */
     private OptionalLong announcedUntilNanos = OptionalLong.empty();
 
     /**
-     * Whether this tenure's holder record has been seen. From then on, a missing record means that the lease is gone.
+     * Whether the holder record for the current lease has been seen. From then on, a missing record means that the
+     * lease is gone.
      */
     private boolean isObserved;
 
@@ -221,8 +224,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Examines the current holder record, and returns true if this tenure's record was seen before and has now
-     * disappeared.
+     * Examines the current holder record. Returns true if an earlier call saw the record for this node's lease, and
+     * that record has now been deleted or replaced.
      */
     boolean observeLoss(Optional<HeldLease> held) {
         isObserved |= isHeldBy(held);
@@ -230,8 +233,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns the decision that lets this node lead, if the tenure is new or has been extended since the last such
-     * decision.
+     * Returns the decision that lets this node lead until a deadline. Empty if this node may not rely on its lease now,
+     * or if an earlier call has already returned the same deadline.
      */
     Optional<LeadershipDecision.Lead> takePermission(long nowNanos) {
         OptionalLong until = OptionalLong.of(lease.untilNanos());
@@ -248,8 +251,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Records whether another node should have this leadership, and returns since when that has been the case; empty if
-     * it is not.
+     * Tracks how long another node has been a better choice for this leadership. Returns when that period began; empty
+     * if no other node is better now.
      */
     OptionalLong seenRival(boolean isBetter, long nowNanos) {
         betterSince = isBetter ? OptionalLong.of(betterSince.orElse(nowNanos)) : OptionalLong.empty();
@@ -265,7 +268,7 @@ final class HeldLeadership {
     }
 
     /**
-     * Ends the tenure.
+     * Stops leading, and enters the stage {@code STOPPING}. That stage is skipped if the work never started.
      *
      * @param keptNanos how long to keep renewing the lease while the work stops
      */
@@ -312,8 +315,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns why the tenure has ended, on the first call only. If the write with the reason is refused, the next
-     * attempt therefore releases the lease without a reason.
+     * Returns why this node stopped leading. Only the first call returns the reason, so if the store refuses the
+     * release that includes the reason, the next attempt releases the lease without it.
      */
     Optional<String> takeReason() {
         Optional<String> reason = unreportedReason;

@@ -31,13 +31,14 @@ import java.util.function.Supplier;
 /**
  * Elects leaders: decides which leaderships this node claims, renews and releases. These rules ensure that a leadership
  * never has two leaders at once, whatever happens to processes, clocks and networks:
+ *
  * <ol>
  *   <li>The holder is recorded in a key that is bound to a lease. A single write grants the lease and creates the key,
  *       if the key does not exist.
  *   <li>The store times the lease from when it was written. The holder times the lease from when it sent the request,
  *       and relies on only nine tenths of the duration.
- *   <li>When the holder's tenure runs out, everything on this node is notified of the loss before the store lets other
- *       nodes take over.
+ *   <li>When those nine tenths have elapsed, everything on this node is notified of the loss before the store lets
+ *       other nodes take over.
  *   <li>If the outcome of a write is unknown, the record is read back. This node does not lead until then.
  *   <li>A lease is released only after everything on this node has been notified and has stopped, or if the holder's
  *       process has provably exited. In the second case, a single write revokes the old lease and grants the new lease.
@@ -106,7 +107,9 @@ public final class LeadershipRules {
     public void enter(String name, int priority, boolean preempt) {
         HeldLeadership leadership = leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, timing));
         if (!leadership.candidate.isEntered() && leadership.stage() == Stage.HOLDING) {
-            leadership.resign(Resignation.REQUESTED); // the previous listeners must see the loss first
+            // This node is rejoining the election while it still holds the lease from before its withdrawal. Resign,
+            // because the listeners of the earlier participation must see the loss first.
+            leadership.resign(Resignation.REQUESTED);
         }
         leadership.candidate.enter(priority, preempt);
     }
@@ -545,7 +548,7 @@ public final class LeadershipRules {
     }
 
     /**
-     * Ends the tenure, and tells the work on this node to stop if it has started.
+     * Stops leading, and tells the work on this node to stop if it has started.
      *
      * @param cause the reason; empty if the application has resigned
      */
@@ -579,8 +582,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Adds the leases that will soon be due to the leases that are due, if there are many leaderships. Renewing them
-     * together is cheaper, because each renewal costs a write and an evaluation of all leaderships.
+     * Returns the leaderships whose leases to renew now. If there are many leaderships, the result also includes those
+     * whose renewal will be due soon. Renewing them together is cheaper, because each renewal costs a write and an
+     * evaluation of all leaderships.
      */
     private List<HeldLeadership> withSoonDue(List<HeldLeadership> due) {
         if (leaderships.size() <= FEW) {
@@ -632,8 +636,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns the normal, shorter leases for leaderships that have a long lease and whose tasks have not stopped.
-     * Leaderships that have had hooks are excluded, because another process may rely on their leases.
+     * Returns the shorter leases that a closing node should set for leaderships that have a long lease and whose tasks
+     * have not stopped. A leadership that has had hooks is excluded, because another process may rely on its lease.
      */
     public List<ShorterLease> leftBehind() {
         return leaderships.values().stream()

@@ -120,8 +120,8 @@ final class LocalCandidate {
     }
 
     /**
-     * Returns the digest of the secret that proves that the work on this node has stopped. This is the external
-     * stopper's digest if there is one, and otherwise the given digest of this process.
+     * Returns the digest of the secret that proves that the work on this node has stopped. If another process stops the
+     * work, this is that process's digest. Otherwise it is {@code ofProcess}, the digest of this process.
      */
     String exitProofDigest(String ofProcess) {
         return externalStopNanos == 0 ? ofProcess : stopProofDigest.get();

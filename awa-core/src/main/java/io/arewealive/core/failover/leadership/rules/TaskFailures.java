@@ -80,8 +80,9 @@ final class TaskFailures {
         private int forgotten;
 
         /**
-         * Records a failure, and restarts the pause only if the task has no remembered failure. A task that fails on
-         * every node keeps coming back, and must not postpone the retries of the other tasks.
+         * Records a failure. The group's pause restarts only if no earlier failure of this task is remembered.
+         * Otherwise a task that fails on every node, and so keeps returning to this node, would postpone the retries of
+         * the other tasks.
          */
         void add(String name, Failure failure) {
             if (failures.put(name, failure) == null) {

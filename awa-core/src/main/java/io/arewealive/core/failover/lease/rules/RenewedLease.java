@@ -9,9 +9,10 @@ import java.util.OptionalLong;
  * The holder's side of a lease: when to renew it, what an answer means, and until when the holder may act. Leaderships,
  * job runs, locks and places in a lock queue differ only in their {@link Margins}.
  *
- * <p>Time counts from when the request was sent, because the store may have applied the request immediately. With a
- * tenure of 9 s, a renewal that is sent at 0 s and confirmed at 5 s lets the holder act until 9 s. A renewal with an
- * unknown outcome does not extend the tenure.
+ * <p>Each confirmed request lets the holder act for a limited time, called the <i>tenure</i>. The tenure counts from
+ * when the request was sent, because the store may have applied the request immediately. With a tenure of 9 s, a
+ * renewal that is sent at 0 s and confirmed at 5 s lets the holder act until 9 s. A renewal with an unknown outcome
+ * does not extend the tenure.
  *
  * <p>Reads no clock. Not thread-safe.
  */
@@ -75,8 +76,8 @@ public final class RenewedLease {
     }
 
     /**
-     * Changes the margins for all future answers. The next renewal is never postponed, because a longer interval could
-     * outlast the current tenure.
+     * Changes the margins for all future answers. The next renewal is never postponed, because with a longer interval
+     * it could be sent after the holder's right to act has expired.
      */
     public void setMargins(Margins next) {
         margins = next;
@@ -117,8 +118,8 @@ public final class RenewedLease {
     }
 
     /**
-     * Returns true if the current tenure lasts at least as long as the tenure of a lease that is requested now with the
-     * given margins.
+     * Returns true if a new lease, requested now with the given margins, would not let the holder act for longer than
+     * this lease already does.
      */
     public boolean covers(long nowNanos, Margins other) {
         return nowNanos + other.tenure().toNanos() - untilNanos <= 0;
@@ -134,7 +135,10 @@ public final class RenewedLease {
         return state == State.GONE;
     }
 
-    /** Returns whether the lease is gone, or a whole tenure has passed without a confirmation. */
+    /**
+     * Returns true if the store has reported the lease as gone, or if no confirmation has arrived within
+     * {@link Margins#tenure}.
+     */
     public boolean isOver(long nanos) {
         return isGone() || nanos - untilNanos >= 0;
     }
@@ -145,7 +149,7 @@ public final class RenewedLease {
     }
 
     /**
-     * Returns {@link #confirmedNanos} if the tenure has run out. Empty while the tenure lasts, even if the store has
+     * Returns {@link #confirmedNanos} if the holder's time to act has run out. Empty until then, even if the store has
      * reported the lease as gone.
      */
     public OptionalLong expiredSince(long nowNanos) {
@@ -156,7 +160,7 @@ public final class RenewedLease {
         return untilNanos;
     }
 
-    /** Returns when the next renewal is due, or when the tenure runs out if that is earlier. */
+    /** Returns when the next renewal is due, or when the holder's time to act runs out if that is earlier. */
     public long deadlineNanos(long nowNanos) {
         if (isGone()) {
             return Long.MAX_VALUE;
