@@ -67,8 +67,9 @@ final class BlockingCalls<T> implements AutoCloseable {
     }
 
     /**
-     * Replaces the oldest queued call with a rejected call. Unlike {@code DiscardOldestPolicy}, this does not resubmit
-     * the call, which would loop if no thread can be created.
+     * Handles a call that the executor has rejected: drops the oldest queued call, and queues the rejected call
+     * instead. Unlike {@code DiscardOldestPolicy}, this does not submit the call to the executor again, which would
+     * loop if no thread can be created.
      */
     private static void replaceOldest(Runnable call, ThreadPoolExecutor executor) {
         executor.getQueue().poll();

@@ -118,8 +118,9 @@ public final class DiscoveryCaller implements AutoCloseable {
     }
 
     /**
-     * Deletes the row of a node. The last node to stop also records the stop time, after which no job can have run,
-     * unless that node has never joined the cluster.
+     * Deletes the row of a node. If it was the last registered node, this method also records the time at which the
+     * cluster stopped; no job can have run after that time. A node that has never joined the cluster records no stop
+     * time.
      */
     private static boolean delete(DiscoveryTable table, NodeId node, Optional<Instant> workedUntil) {
         try {

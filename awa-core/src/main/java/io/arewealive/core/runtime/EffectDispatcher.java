@@ -154,7 +154,8 @@ public final class EffectDispatcher implements Consumer<Effect> {
                 event.type() == EventType.NODE_STATUS && event.subject().equals(node);
         boolean isRoutine = routineEvents.isRoutine(event);
         if (aboutItself && !isDuplicate) {
-            // Log the report at info level only. It is outdated, because this node is running.
+            // Other nodes have reported a state change of this node. Log the report at info level only: it is outdated,
+            // because this node is running.
             LOG.info("node={} other nodes reported about this node: {}", node, event.message());
         } else if (isDuplicate || isRoutine) {
             LOG.debug("node={} event={} {}", node, event.number(), event.message());
@@ -164,8 +165,10 @@ public final class EffectDispatcher implements Consumer<Effect> {
     }
 
     /**
-     * Rewords the event about a gap in monitoring. Its stored text claims that there was no leader since the last monitoring record, but after a
-     * restart, the cluster has worked for up to a minute beyond that record. The stored text is replicated state, and must not change.
+     * Returns a more accurate log message for an event about a gap in monitoring, or empty for any other event. The
+     * event's stored text claims that there was no leader since the last monitoring record. After a restart, however,
+     * the cluster may have worked for up to a minute beyond that record. The stored text itself must not change,
+     * because it is replicated state.
      */
     private static Optional<String> describeMonitoringGap(Event event) {
         Optional<Instant> from = EventTimes.detail(event, "from");

@@ -38,7 +38,10 @@ public final class PendingCalls {
         this.startup = startup;
     }
 
-    /** Returns the {@link StartupWait} that holds early calls which need a quorum until the node has joined. */
+    /**
+     * Returns the {@link StartupWait} of this node. During startup, it delays calls that need a quorum until the node
+     * has joined.
+     */
     public StartupWait startup() {
         return startup;
     }

@@ -33,8 +33,9 @@ public final class ReachabilityCheck implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 8;
 
     /**
-     * A refusal counts only if it arrives within this time. Java reports the kernel's connect timeout, at least 3 s,
-     * like a refusal. That timeout can be reached only if this process pauses.
+     * A refused connection counts as evidence only if the refusal arrives within this time. The reason is that Java
+     * throws the same exception for a refusal and for the kernel's connect timeout, which is at least 3 s. A check can
+     * run into the kernel's timeout only if this process pauses.
      */
     private static final long MAX_REFUSAL_NANOS = Duration.ofMillis(2_500).toNanos();
 

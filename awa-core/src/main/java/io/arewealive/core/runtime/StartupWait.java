@@ -23,8 +23,9 @@ public final class StartupWait {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /**
-     * The longer limit for callers that would otherwise skip their work permanently. It also covers the longer
-     * discovery timeout of nodes with a long lease.
+     * The maximum time after startup for which {@link #awaitFirstJoin} waits. It is longer than {@link #LIMIT}, because
+     * the callers of that method would otherwise skip their work permanently. It also covers the longer discovery
+     * timeout of nodes with a long lease.
      */
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(45);
 
@@ -87,8 +88,9 @@ public final class StartupWait {
     }
 
     /**
-     * Returns true on the first use of a command id that was created before the commit index was known. A long-running
-     * cluster mistakes such an id for a forgotten command, so the caller may retry with a new id.
+     * Returns true if this is the first use of a command id that was created before the commit index was known, and the
+     * startup limit has not passed. A long-running cluster mistakes a command with such an id for a retry whose outcome
+     * it has forgotten. The caller may then retry with a new id.
      */
     public boolean takeEarlyId(CommandId id) {
         return id.logIndex().orElse(1) == 0 && earlyIds.remove(id) && nanos.getAsLong() - limitNanos < 0;

@@ -221,7 +221,9 @@ public final class StoreWriter implements AutoCloseable {
         openNow();
         if (!thread.isShutdown()) {
             if (thread.getQueue().remainingCapacity() == 0) {
-                // Reads have timed out on a hung database. A dropped batch is written from the log after a restart.
+                // Clear the full queue to make room for the task that closes the database. Nothing is lost: the queued
+                // reads have already timed out on the hung database, and a dropped batch is written from the log after
+                // a restart.
                 thread.getQueue().clear();
             }
             run(store::close);

@@ -80,8 +80,8 @@ public final class Ownership {
     }
 
     /**
-     * Changes the owner of files through open directory handles and without following links, because the user could
-     * replace an entry with a link to a file that belongs to root.
+     * Changes the owner of files. It works through open directory handles and follows no links, because the directory's
+     * owner could otherwise replace an entry with a link to a file that belongs to root.
      *
      * @param user the new owner
      * @param group the new group

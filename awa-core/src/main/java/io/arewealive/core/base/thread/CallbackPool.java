@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread pool for application callbacks, which may take microseconds or block forever. No call waits for another, yet
- * a thousand quick calls need only a few threads: while calls are queued, exactly one further thread is being woken or
- * started for them.
+ * A thread pool for application callbacks, which may take microseconds or block forever. No call waits for another call
+ * to finish, yet a thousand quick calls need only a few threads. To achieve this, the pool keeps adding threads while
+ * calls are queued, but wakes or starts only one thread at a time.
  *
  * <p>Each user of the pool has at most one call queued or running, which limits the queue and the threads. Thread-safe.
  */
@@ -77,8 +77,8 @@ public final class CallbackPool implements AutoCloseable {
     }
 
     /**
-     * Wakes or starts a thread for the queued calls, unless one is already coming. Call this regularly, because an
-     * earlier attempt may have failed for lack of threads.
+     * Wakes or starts a thread for the queued calls, unless a thread is already being woken or started. Call this
+     * regularly, because an earlier attempt may have failed for lack of threads.
      */
     public void provideThread() {
         synchronized (this) {

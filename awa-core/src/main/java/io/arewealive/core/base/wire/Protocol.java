@@ -35,8 +35,9 @@ public final class Protocol {
     public static final int SLOW_HEARTBEATS = 8;
 
     /**
-     * From this version on, the expiry time of a lock is stored in a second key bound to its lease. A holder that runs
-     * an earlier version would misjudge the revision of an extended lock.
+     * From this version on, the expiry time of a lock is stored in a second key bound to its lease. That key is written
+     * only if all nodes support this version, because a lock holder on an earlier version would misjudge the revision
+     * of an extended lock.
      */
     public static final int LOCK_ENDS = 9;
 
@@ -72,7 +73,7 @@ public final class Protocol {
 
     /**
      * From this version on, a node publishes alert events, and takes turns with the other nodes to deliver events.
-     * Earlier versions ignore the records for this.
+     * Earlier versions ignore the records that this feature stores.
      */
     public static final int ALERT_EVENTS = 17;
 
@@ -86,8 +87,8 @@ public final class Protocol {
     public static final int TARGETED_CHECKS = 18;
 
     /**
-     * From this version on, a node understands the slow stops and failed starts of failover packages, and the ids of
-     * the nodes that a package lists.
+     * From this version on, a node understands the records of slow stops and failed starts of failover packages. It
+     * also understands the recorded ids of the nodes that a package lists.
      */
     public static final int PLANNED_OPERATIONS = 18;
 

@@ -126,8 +126,9 @@ public final class BootstrapConsensus {
 
     /**
      * Records that this node has heard from a member of an existing cluster. With a fixed list of nodes, this node then
-     * only tries to join until it restarts. With an expected number of nodes, it may bootstrap again after the cluster
-     * has been silent for a while, because all of the cluster's instances may have been replaced.
+     * stops bootstrapping and only tries to join; only a restart resets that. With an expected number of nodes, this
+     * node may bootstrap again after the cluster has been silent for a while, because all of the cluster's instances
+     * may have been replaced.
      */
     public void clusterSeen() {
         clusterSeen = true;
@@ -144,7 +145,10 @@ public final class BootstrapConsensus {
         return chosen.map(Choice::bootstrapNode).filter(node -> !node.equals(self) && !view.contains(node));
     }
 
-    /** Returns true if the list contains an address of this node, or stands for an expected number of nodes. */
+    /**
+     * Returns true if the bootstrap list contains an address of this node, or if an expected number of nodes is
+     * configured.
+     */
     public boolean isListed() {
         return place.isPresent() || members.expected().isPresent();
     }
@@ -260,7 +264,8 @@ public final class BootstrapConsensus {
         if (answer.promiseChanged()) {
             effects.add(new Effect.StorePromise(++lastWrite, acceptor.promise()));
         }
-        // Wait for the last write even if the promise is unchanged, because it may not be on disk yet.
+        // Delay the reply until the last write is on disk. Do so even if this request did not change the promise,
+        // because an earlier change may not be on disk yet.
         delayedReplies.add(new DelayedReply(lastWrite, to, answer.word()));
         sendDurableReplies();
     }

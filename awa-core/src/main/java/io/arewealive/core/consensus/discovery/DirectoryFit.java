@@ -9,7 +9,10 @@ import java.util.Optional;
 public enum DirectoryFit {
     /** The directory and the table have the same history, as far as that can be determined. */
     FITS,
-    /** The table is more up to date, so the directory does not replace its log. However, the directory may conflict with that log. */
+    /**
+     * The table's log is more up to date than the directory's log, and is therefore not replaced. However, the two logs
+     * may conflict.
+     */
     STALE,
     /** The directory's log was continued elsewhere, so using the directory would destroy writes in the table. */
     FOREIGN;
@@ -54,7 +57,8 @@ public enum DirectoryFit {
 
     /**
      * Returns true if the directory lacks a committed entry of the table's log. This detects a directory that was used
-     * with a copy of the table, which the lineage cannot reveal because a copy has the same mark.
+     * with a copy of the table. The {@link Lineage} cannot reveal that case, because a copy has the same
+     * {@linkplain Lineage#mark mark} as its original.
      */
     private static boolean lacksCommit(LogOutline own, Optional<Lineage> lineage, LogOutline stored) {
         Optional<LogOutline> sameEpoch = own.epoch().equals(stored.epoch())

@@ -121,7 +121,7 @@ public final class DiscoveryView {
 
     /**
      * Returns the log head for the given cluster entry. The head is blank if the stored head belongs to another cluster
-     * or epoch, as happens after an earlier version has formed the cluster again.
+     * or epoch. That happens when an earlier version of AWA has formed the cluster again.
      */
     public LogHead headOf(ClusterEntry entry) {
         return storedHead

@@ -21,8 +21,9 @@ public record DuplicateRows(String key, List<DiscoveryRow> versions) {
             .thenComparingLong(LogHead::term);
 
     /**
-     * Orders cluster entries from oldest to newest. An entry without a stop time counts as newer, because a recorded
-     * stop lets jobs catch up on missed runs, which is unsafe if the cluster has run since.
+     * Orders cluster entries from oldest to newest. If two entries differ only in their stop time, an entry without a
+     * stop time counts as newer. That is the safe choice: a stop time lets jobs catch up on missed runs, which is
+     * unsafe if the cluster has run since that time.
      */
     private static final Comparator<ClusterEntry> CLUSTERS = Comparator.comparingLong(
                     (ClusterEntry entry) -> entry.epoch().number())
@@ -49,8 +50,9 @@ public record DuplicateRows(String key, List<DiscoveryRow> versions) {
                 return Optional.empty();
             }
             if (count(DiscoveryRow::revision) < versions.size()) {
-                // Rows with the same revision can only be deleted together. That is safe for a tie-breaker without a
-                // record, which has only a random mark and is inserted again.
+                // Rows with the same revision can only be deleted together, so normally delete none of them. The
+                // exception is a tie-breaker row that holds no record yet. Such a row contains only a random
+                // identifier, and is inserted again.
                 boolean isBlank = key.startsWith(DiscoveryRow.TIE_BREAKER_PREFIX)
                         && versions.stream().allMatch(row -> row.revision() == 1);
                 return isBlank ? Optional.of(List.of(1L)) : Optional.empty();

@@ -93,9 +93,9 @@ public record InstanceEntry(
     }
 
     /**
-     * Returns the row change that clears the quorum flag of a stopping permanent node, if it was the last leader and
-     * other instances are registered. The node's row stays in the table, so an instance that cannot reach the node
-     * would otherwise mistake the shutdown for a pause.
+     * Returns the row change that clears the quorum flag in the row of a stopping permanent node. The change is needed
+     * only if the node was the last leader and other instances are registered. The row of a permanent node stays in the
+     * table. With the flag still set, an instance that cannot reach the node would mistake the shutdown for a pause.
      */
     public static Optional<RowChange> resignation(List<DiscoveryRow> rows, NodeId node) {
         boolean wasLeader = DiscoveryRow.find(rows, LogCodec.HEAD)

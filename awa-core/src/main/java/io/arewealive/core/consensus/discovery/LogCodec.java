@@ -103,8 +103,9 @@ public final class LogCodec {
     }
 
     /**
-     * Returns the block number below which blocks may be deleted. It is lower than requested if the stored head still
-     * needs older blocks, because a database restore or failover has undone the write that replaced them.
+     * Returns the block number below which blocks may be deleted. The result is lower than requested if the stored head
+     * still needs older blocks. That happens when a database restore or failover has undone the write that replaced
+     * those blocks.
      */
     public static long discardLimit(List<DiscoveryRow> rows, long requested) {
         return DiscoveryRow.find(rows, HEAD)

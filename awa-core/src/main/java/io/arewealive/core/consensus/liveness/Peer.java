@@ -52,8 +52,8 @@ public record Peer(
     }
 
     /**
-     * Returns a copy whose silence counts from this time, which may be in the future. The incarnation is forgotten, because the node may have been
-     * restarted while it was not monitored.
+     * Returns a copy in which the node's silence is measured from the given time, which may be in the future. The copy
+     * has no incarnation, because the node may have been restarted while it was not monitored.
      */
     Peer silentFrom(long nanos) {
         return new Peer(

@@ -22,8 +22,8 @@ public final class Ring {
     public static final int MAX_SMALL_CLUSTER = 6;
 
     /**
-     * The number of lost neighbors from which a node monitors further nodes along the ring. A single loss is usually an
-     * isolated failure, which does not justify more connections.
+     * A node monitors additional nodes along the ring once it has lost at least this many neighbors. A single loss is
+     * usually an isolated failure, which does not justify more connections.
      */
     private static final int MIN_LOSSES_FOR_LOOKAHEAD = 2;
 

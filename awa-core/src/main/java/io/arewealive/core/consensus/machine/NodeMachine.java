@@ -179,8 +179,8 @@ public final class NodeMachine {
         this.publisher = new SnapshotPublisher(context, statusBuilder, leaseChoice);
         this.logNotices = new LogNotices(context, quorum);
         this.writeStalls = new WriteStallDetector(context);
-        // The order matters: submissions must fail its pending commands on an epoch change before keepAlives submits
-        // its renewals again.
+        // Keep submissions before keepAlives. When the epoch changes, the pending commands must be failed first, and
+        // the lease renewals submitted again afterward.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
         parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
         parts.addAll(List.of(alertTimers, databaseUpdates, publisher, replication.logRequests()));
@@ -437,7 +437,8 @@ public final class NodeMachine {
         } else if (input instanceof Input.QueryOutcome ask) {
             context.emit(new Effect.CommandDone(ask.token(), submissions.outcomeOf(ask.commandId())));
         } else if (input instanceof Input.QueryStatus ask) {
-            // Request fresh facts first, so that the leader's answer arrives before its reply to the ping below.
+            // Ask the leader for the facts of distant nodes before sending the pings, so that the facts arrive before
+            // the leader's ping reply.
             largeCluster.refreshFacts();
             statusPolling.askAll(ask.token(), ask.timeoutNanos());
         } else if (input instanceof Input.TieBreakerAnswered witnessed) {
@@ -643,10 +644,11 @@ public final class NodeMachine {
                 Severity.INFO, "joined cluster=" + context.setup().cluster() + " id=" + clusterId));
         enterCluster(clusterId);
         presence.addContacts(search.members());
-        // Treat all known members as if they had pinged this node, because the pings of the leader and the neighbors
-        // may have arrived before the admission.
+        // Send heartbeats to all known members, as if they had pinged this node. The real pings from the leader and the
+        // neighbors may have arrived before this node was admitted.
         search.members().forEach(largeCluster::pinged);
-        // Let Raft pull the log from the known members, because other new nodes may have no data either.
+        // Tell Raft to pull the log from the known members. Other reachable nodes may be new themselves, and have no
+        // log to offer.
         if (!search.members().isEmpty()) {
             context.outbox().toRaft(new RaftInput.Reachable(search.members()));
         }

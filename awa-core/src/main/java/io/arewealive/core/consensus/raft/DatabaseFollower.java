@@ -149,8 +149,9 @@ final class DatabaseFollower {
                 .map(draft -> new Attempt(
                         draft.toWrite(replica.term()), currentRound, replica.log.lastIndex(), replica.now)));
         if (attempt.isEmpty() && isSilent && onlyChecks) {
-            // Only check the head, without writing. The check keeps the last confirmed round instead of confirming the
-            // current one, because the next leader concludes from an unchanged head that no lease was renewed.
+            // Only check the head, without writing. The check must not confirm the current heartbeat round, so it
+            // carries the last confirmed round. A check leaves the head unchanged, and the next leader concludes from
+            // an unchanged head that no lease was renewed.
             attempt = Optional.of(new Attempt(LogWrite.checkOf(head), round, matched, replica.now));
         }
         attempt.map(Attempt::write).ifPresent(database::write);

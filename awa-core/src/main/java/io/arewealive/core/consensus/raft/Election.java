@@ -47,7 +47,8 @@ final class Election {
 
     private long deadline;
     /**
-     * Whether the failure detector has moved the deadline forward. If so, messages from the leader do not extend it.
+     * Whether the failure detector has made the election deadline earlier. If so, messages from the leader do not
+     * extend the deadline.
      */
     private boolean accelerated;
     /** Whether this node has granted another node's pre-vote since it last heard from a leader. */
@@ -177,8 +178,8 @@ final class Election {
     }
 
     /**
-     * Returns true if the replies received so far win the current round. Such a round must not time out: a busy event
-     * loop may process the replies only after the round's deadline.
+     * Returns true if the replies received so far are enough to win the current round. Such a round must not time out
+     * even if its deadline has passed, because a busy event loop may process the replies late.
      */
     private boolean isRoundWon() {
         return (replica.role == RaftRole.PRE_CANDIDATE || replica.role == RaftRole.CANDIDATE)
@@ -340,9 +341,9 @@ final class Election {
     }
 
     /**
-     * Returns true if this node needs the voter's consent before it uses the database's vote. The database may have
-     * lost commits without anyone noticing, so a voter with a longer log goes first, unless that voter fails to become
-     * the leader in time.
+     * Returns true if this node needs the given voter's consent before it uses the database's vote. The database may
+     * have lost commits without anyone noticing, so a voter with a longer log must get the chance to become the leader
+     * first. That chance expires after an election timeout, unless the database is known to have lost data.
      */
     private boolean mayKnowMore(NodeId voter) {
         boolean mayAnswer =

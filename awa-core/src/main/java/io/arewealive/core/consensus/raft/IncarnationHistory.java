@@ -39,8 +39,8 @@ public record IncarnationHistory(List<Long> numbers) {
     }
 
     /**
-     * Returns true if the node is known to have had an incarnation that this history should contain but does not. An
-     * incarnation that is older than the whole history is no contradiction.
+     * Returns true if this history should contain the given incarnation, but does not. The caller passes an incarnation
+     * that the node is known to have had. An incarnation that is older than the whole history is no contradiction.
      */
     public boolean contradicts(long incarnation) {
         long count = Incarnation.count(incarnation);

@@ -20,8 +20,9 @@ final class LogDraft {
     private static final int MAX_TAIL_BYTES = 1_200;
 
     /**
-     * The maximum tail size for writes without new entries, such as heartbeats and keep-alives. PostgreSQL keeps a row
-     * of up to a tenth of a page in place, but writes a larger row to its WAL in full whenever the row moves.
+     * The maximum tail size for writes without new entries, such as heartbeats and keep-alives. It keeps the head row
+     * small for PostgreSQL. A row of up to a tenth of a page stays in its page when it is updated. A larger row may
+     * move, and each move writes the whole row to the WAL.
      */
     private static final int MAX_IDLE_TAIL_BYTES = 340;
 

@@ -40,7 +40,10 @@ final class PullServer {
     private LeaderInfo repliedLeader = new LeaderInfo(0, false);
     private long repliedLeaderContact;
 
-    /** Idle pulls receive entries only if their position is below this index. */
+    /**
+     * The commit index up to which entries have been released to idle pulls. An idle pull receives entries only if its
+     * position is below this index.
+     */
     private long released;
 
     private long releasedAt;
@@ -75,8 +78,8 @@ final class PullServer {
     }
 
     /**
-     * Returns true if the next idle pull may already be missing released entries, so that it must be handled
-     * immediately instead of waiting in the mailbox.
+     * Returns true if entries were released so recently that the next idle pull may still lack them. Such a pull must
+     * be handled immediately instead of waiting in the mailbox.
      */
     boolean expectsLaggingPulls() {
         return replica.now < idleUntil && replica.now - releasedAt < replica.timingNanos.idleWaitMin();
@@ -133,9 +136,12 @@ final class PullServer {
     }
 
     /**
-     * Returns how long an idle pull must have waited to be answered in this step. An observer answers immediately after
-     * new contact with the leader. Contact counts as new only if it is at least a heartbeat interval later than the
-     * previous contact; otherwise observers that pull from each other would mistake the transit time for progress.
+     * Returns how long an idle pull must have waited to be answered in this step. An observer answers immediately when
+     * it has learned of a new contact with the leader.
+     *
+     * <p>A contact counts as new only if it is at least a heartbeat interval later than the previous contact. Transit
+     * time makes the same contact appear later with each hop, so observers that pull from each other would otherwise
+     * keep mistaking it for a new contact.
      */
     private long idleWait(long leaderAge) {
         if (replica.role != RaftRole.OBSERVER) {

@@ -20,8 +20,8 @@ import java.util.Optional;
 final class Puller {
 
     /**
-     * How many times a preferred node that has no leader is polled again before it is replaced. This covers the
-     * duration of an election, during which all observers would otherwise switch to the voters.
+     * How many times this node polls a preferred upstream node that knows no leader before it switches to another node.
+     * The polls last as long as an election, so that an election does not make all observers switch to the voters.
      */
     private static final int ELECTION_POLLS = 8;
 

@@ -141,8 +141,9 @@ public sealed interface RaftInput {
     record DatabaseWritten(LogWrite.Result result) implements RaftInput {}
 
     /**
-     * The log that belongs to this head was loaded from the database. If the loaded snapshot has no data, it only
-     * identifies the committed entry of this node that the loaded entries follow.
+     * The log that belongs to this head was loaded from the database. The loaded snapshot may have no data. Its
+     * metadata then only marks where the loaded entries begin: they follow an entry that this node has already
+     * committed.
      */
     record DatabaseLoaded(LogHead head, RecoveredState log) implements RaftInput {}
 

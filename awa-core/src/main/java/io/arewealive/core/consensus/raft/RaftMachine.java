@@ -395,9 +395,9 @@ public final class RaftMachine {
     }
 
     /**
-     * Grants the permission to decide without the other voter of a pair. A node that then needs no other voter starts a
-     * new election immediately, even during an election round, because another node may have won the term of that
-     * round.
+     * Grants the permission to decide without the other voter of a pair. If this node is not the leader and now needs
+     * no other voter, it starts a new election immediately. It abandons any election round in progress, because another
+     * node may have won the term of that round.
      */
     private void grantSoloRight(RaftInput.Alone right) {
         if (right.remoteUpdates() != replica.remoteUpdates()) {

@@ -71,9 +71,12 @@ public record RaftView(
             Optional<Silence> silence) {}
 
     /**
-     * A period in which the database's head did not change before the database alone elected the leader of {@code
-     * term}. The leader's log then ended at {@code lastIndex}, and no write or lease renewal was confirmed between
-     * {@code sinceNanos} and the election.
+     * The period before an election in which the database's head row did not change. It applies when the database alone
+     * has elected the leader. No write or lease renewal was confirmed during this period.
+     *
+     * @param term the term of the elected leader
+     * @param lastIndex the last index of the leader's log at the election
+     * @param sinceNanos the start of the period
      */
     public record Silence(long term, long lastIndex, long sinceNanos) {}
 

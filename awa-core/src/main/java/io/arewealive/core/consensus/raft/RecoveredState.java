@@ -25,8 +25,9 @@ public record RecoveredState(
 
     /**
      * Returns the metadata of the snapshot with which a new epoch begins. This node is the only voter of the new epoch,
-     * whose log contains no entries of the previous epoch. Returning nodes start from this snapshot too, so no node
-     * ever uses the voters of the previous epoch, for which it has forgotten its votes.
+     * and the new log contains no entries of the previous epoch. Returning nodes start from this snapshot too, so no
+     * node ever uses the voters of the previous epoch. That matters because a returning node has forgotten the votes
+     * that it cast in the previous epoch.
      */
     public SnapshotMeta forNewEpoch(NodeId self) {
         long last = entries.isEmpty()

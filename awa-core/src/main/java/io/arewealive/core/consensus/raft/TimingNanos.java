@@ -32,8 +32,8 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
     }
 
     /**
-     * Returns the wait after which a voter answers an idle pull the next time its loop runs, which happens with each
-     * heartbeat.
+     * Returns the minimum time that an idle pull waits on a voter. After this time, the voter answers the pull the next
+     * time its loop runs, which happens with each heartbeat.
      */
     long idleWaitMin() {
         return pullWait * 6 / 5;

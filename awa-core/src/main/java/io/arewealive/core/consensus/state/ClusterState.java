@@ -375,8 +375,8 @@ public final class ClusterState {
          * way the oldest version does.
          */
         boolean isSupportedByAll(int version) {
-            // Protocol.FIRST is never recorded, so an online node without a recorded version counts as having that
-            // version.
+            // An online node without a recorded version counts as running Protocol.FIRST, because that version is never
+            // recorded.
             boolean ignoresAbsent =
                     !protocols.isEmpty() && Collections.min(protocols.values()) >= Protocol.UNKNOWN_VERSIONS;
             return table.view().nodes().stream()

@@ -38,8 +38,8 @@ public record Envelope(CommandId id, long timeMillis, String author, Command com
 
     /**
      * Returns an envelope in which {@link #since} is set. If it is not set yet, it is taken from the log index in the
-     * command id, or else from {@code committed}. Only nodes create ids without an index, for their own commands, which
-     * are never submitted twice.
+     * command id. If the id has no index, {@code committed} is used instead. That is safe because only a node's own
+     * commands have such ids, and those commands are never submitted twice.
      */
     public Envelope since(long committed) {
         return since >= 0

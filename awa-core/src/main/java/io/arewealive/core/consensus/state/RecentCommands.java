@@ -48,13 +48,13 @@ public final class RecentCommands {
     }
 
     /**
-     * Returns the outcome of an earlier attempt of this command, or an unknown outcome if there may have been an
-     * earlier attempt. Returns empty if there certainly was none.
+     * Returns the stored outcome of an earlier attempt of this command. If no outcome is stored, returns an unknown
+     * outcome if an earlier attempt may have been applied, and empty if certainly none was.
      *
-     * <p>An attempt is applied only at an index after {@link Envelope#since}. An earlier attempt without a stored
-     * outcome therefore either was not applied, or is no later than the last forgotten outcome, in which case {@code
-     * since} is lower than that outcome's index. This holds for any value of {@code since}, even if the id was created
-     * in another cluster.
+     * <p>An attempt is applied only at an index after {@link Envelope#since}. If an earlier attempt was applied and its
+     * outcome was discarded, its index is at most the index of the last discarded outcome. {@code since} is then lower
+     * than that index, which is how this method detects the case. This holds for any value of {@code since}, even if
+     * the id was created in another cluster.
      *
      * @param index the index of this attempt in the log
      */

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Derives the arrivals and departures of instances from the cluster events.
  *
  * <p>The node table alone is misleading when an instance returns under its old id and stops soon afterward. That is
- * usually a failed restart after a crash, so the instance still counts as lost. If the same process was only hung, it
- * publishes an event that says so when it stops ({@link #survivalOf}).
+ * usually a failed restart after a crash, so the instance still counts as lost. However, the process may only have been
+ * hung, and never restarted. Such a process publishes an event when it stops, so that it does not count as lost
+ * ({@link #survivalOf}).
  */
 public final class TurnoverHistory {
 

@@ -46,8 +46,8 @@ public sealed interface LeaseMessage extends Message {
     }
 
     /**
-     * Sent before a vote in the given term. It tells the candidate for how long the voter has not counted toward any
-     * leader's quorum, and so cannot have helped to confirm a keep-alive.
+     * Sent by a voter before its vote in the given term. It tells the candidate how long ago the voter last counted
+     * toward any leader's quorum. The voter cannot have helped to confirm a keep-alive since then.
      */
     record LeaderSilence(long term, long nanos) implements LeaseMessage {
 

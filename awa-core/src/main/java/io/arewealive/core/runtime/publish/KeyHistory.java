@@ -39,9 +39,9 @@ public final class KeyHistory {
     private volatile Consumer<List<KvChange>> lockListener = changes -> {};
 
     /**
-     * Sets a callback for changes of AWA's own keys, except for lock keys, to which no rule reacts. The callback also
-     * runs after every few thousand other changes, so that its reader does not fall behind the history. Called on the
-     * loop thread; must return immediately.
+     * Sets a callback for changes of AWA's own keys. Lock keys are excluded, because no failover rule reacts to them.
+     * The callback also runs after every few thousand other changes, so that the listener reads the history before
+     * older changes are dropped from it. The callback runs on the loop thread, and must return immediately.
      */
     public void setOwnKeyListener(Runnable call) {
         ownKeyListener = call;

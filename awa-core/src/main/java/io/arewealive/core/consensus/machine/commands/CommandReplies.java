@@ -75,8 +75,8 @@ final class CommandReplies {
             return adopted.map(id -> joined(Message.JoinResult.ADOPT, id.toString()))
                     .orElseGet(() -> joined(Message.JoinResult.IN, ""));
         }
-        // Unless the command was refused, tell the joining node to retry. In particular, the outcome counts as
-        // forgotten if this member lags far behind, which says nothing about the joining node.
+        // Tell the joining node to retry after any outcome other than a refusal. This includes a forgotten outcome:
+        // this member gets one when it lags far behind, which is not the fault of the joining node.
         return outcome instanceof Outcome.Refused
                 ? joined(Message.JoinResult.REFUSED, outcome.message())
                 : joined(

@@ -41,7 +41,10 @@ public final class DiscoveryState {
         publishedTimeout = Optional.of(Duration.ZERO);
     }
 
-    /** Sets the minimum timeout that this node's row must state to cover its lease, regardless of the settings. */
+    /**
+     * Sets the minimum timeout that this node must store in its row of the discovery table. The node's lease duration
+     * requires this minimum, regardless of the settings.
+     */
     public void requireTimeout(Duration timeout) {
         requiredTimeout = timeout;
     }

@@ -226,14 +226,14 @@ public final class MachineContext {
     }
 
     /**
-     * Returns the wording for remedies in messages, which depends on the remedy style and on whether this node
-     * currently has a quorum.
+     * Returns the {@link Wording} that chooses the text of remedies in messages. The text depends on the configured
+     * remedy style and on whether this node currently has a quorum.
      */
     public Wording wording() {
         return new Wording(setup.remedyStyle(), raft().quorum());
     }
 
-    /** Returns the text of a remedy, worded for the users of this node. */
+    /** Returns the text of a remedy as it is shown to the users of this node; see {@link #wording}. */
     public String name(Remedy remedy) {
         return wording().name(remedy);
     }
@@ -299,9 +299,11 @@ public final class MachineContext {
     }
 
     /**
-     * Returns true if this node has not heard from a peer yet, but the peer is probably running: it is in the network
-     * view, or online according to the log. If the view contains other nodes, the log counts only for peers that have
-     * come online since this node started, because the log is outdated after a restart of the whole cluster.
+     * Returns true if this node has not heard from a peer yet, but the peer is probably running. A peer is probably
+     * running if it is in the network view, or if it is online according to the log.
+     *
+     * <p>The log is outdated after a restart of the whole cluster. If the view contains other nodes, the log is
+     * therefore trusted only for peers that have come online since this node started.
      */
     public boolean isPresumedRunning(Peer peer) {
         if (peer.state() != NodeState.UNKNOWN) {

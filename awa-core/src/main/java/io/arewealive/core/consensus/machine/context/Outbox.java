@@ -36,15 +36,18 @@ public final class Outbox {
         effects.add(new Effect.Send(to, message));
     }
 
-    /** Emits an effect ahead of all other effects of this step, so that their receivers already see its result. */
+    /**
+     * Emits an effect ahead of all other effects of this step, so that its result is already visible when the other
+     * effects are executed.
+     */
     public void emitFirst(Effect effect) {
         effects.add(0, effect);
     }
 
     /**
      * Returns when this node last sent the given node a message that serves as a heartbeat, or a time long ago if it
-     * never did. Pings and their replies do not count, because they would shift the heartbeats for that node into a
-     * separate step.
+     * never did. Pings and their replies do not count. If they did, the next heartbeat to that node would be due at a
+     * different time than the other heartbeats, and would need a step of its own.
      */
     public long lastSentNanos(NodeId node) {
         return lastSentNanos.getOrDefault(node, clock.startedNanos() - LONG_AGO_NANOS);

@@ -28,8 +28,9 @@ public final class ProtocolVersions {
     }
 
     /**
-     * Returns true if a node is known to run a protocol version older than the given version. The first protocol
-     * version counts only if the node has reported it, because in the log that value also means "not recorded yet".
+     * Returns true if a node is known to run a protocol version older than the given version. A node is known to run
+     * {@link Protocol#FIRST} only if it has reported that version itself, because in the log that value also means "not
+     * recorded yet".
      */
     public boolean isKnownToLack(NodeId id, int version) {
         int known = of(id);

@@ -40,8 +40,9 @@ public final class Quorum {
     }
 
     /**
-     * Returns true if the database counts toward the quorum. A database that has lost data does not count, except for
-     * the first leader of an epoch, which has yet to store its log there.
+     * Returns true if the database counts toward the quorum. A database that has lost data normally does not count. It
+     * does count if it holds no log and all voters are online, because the first leader of an epoch has yet to store
+     * its log there.
      */
     private boolean isDatabaseAvailable() {
         boolean isFirstLeader = !context.discovery().hasLog()

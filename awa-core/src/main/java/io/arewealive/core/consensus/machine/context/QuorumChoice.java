@@ -27,8 +27,9 @@ public final class QuorumChoice {
     }
 
     /**
-     * Returns an online node that may vote and keeps the database out of the quorum, although this node is configured
-     * to include it. A node whose setting is not known yet counts as agreeing with the current quorum rule.
+     * Returns a node that prevents the database from joining the quorum: an online node that may vote and is not
+     * configured to include the database. Returns empty if this node is not configured to include the database either.
+     * If a node's setting is not known yet, it is assumed to match the current quorum rule.
      */
     public static Optional<NodeId> objector(MachineContext context) {
         if (own(context) == QuorumSetting.INSTANCES) {

@@ -74,8 +74,8 @@ public final class Topology {
     }
 
     /**
-     * Returns true if, in a large cluster, this node's observations have matched the log for a while. Its neighbors
-     * then monitor it just as it monitors them.
+     * Returns true if, in a large cluster, this node's observations have matched the log for a while. Monitoring is
+     * then mutual: the neighbors that this node monitors also monitor this node.
      */
     public boolean hasSettledNeighbours() {
         return hasSettledNeighbours;

@@ -71,8 +71,8 @@ final class CopiedInstances {
                 .factsOf(from)
                 .flatMap(facts -> facts.platform().quorum())
                 .isPresent()) {
-            // The node has a database after all, although it was admitted without a check. Revoke its exemption, so
-            // that without a row it loses its vote like a silent node.
+            // The sender was admitted without a check, but now reports that it has a database. Revoke its exemption. If
+            // the sender has no row, its messages are then ignored, and it loses its vote like any silent node.
             exempt.remove(from);
             return isMissing && view.isCurrent();
         }
@@ -86,8 +86,8 @@ final class CopiedInstances {
             return true;
         }
         if (!view.isCurrent() && !isMissing) {
-            // Accept the join request unchecked while the table cannot be read: after a password change, only new
-            // instances reach the database.
+            // Accept the join request unchecked while this node cannot read the table. After a change of the database
+            // password, for example, only new instances can reach the database.
             return false;
         }
         context.send(

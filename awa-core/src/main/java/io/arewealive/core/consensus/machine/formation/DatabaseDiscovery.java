@@ -136,8 +136,9 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /**
-     * Returns true if a message must be ignored: while this node writes the first state of a new epoch or is silent, or
-     * if the sender uses another database.
+     * Returns true if a message must be ignored. All messages are ignored while this node writes the initial state of a
+     * new epoch, and while it stays silent because its data directory may belong to another database. At other times, a
+     * message is ignored if its sender uses another database.
      */
     public boolean rejects(Input.Received in) {
         if (isForming || context.discovery().isSilent()) {
@@ -170,8 +171,8 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /**
-     * Registers this node again once the new epoch is on disk, because the write may have taken so long that yet
-     * another epoch has begun.
+     * Called when the new epoch is on disk. Makes this node register in the discovery table again, because the disk
+     * write may have taken so long that yet another epoch has begun.
      */
     public void formed() {
         isForming = false;
@@ -194,8 +195,8 @@ public final class DatabaseDiscovery implements MachinePart {
             context.freshness().leasesLost(context.nanos());
         }
         if (permission != context.discovery().permission()) {
-            // Log only critical fencing. Fencing because of a new epoch is a warning, and the epoch change is logged
-            // elsewhere.
+            // Log the reason for fencing only if it is critical. Fencing because of a new epoch is only a warning, and
+            // the epoch change is logged elsewhere.
             fenced.filter(problem -> problem.severity() == Severity.CRITICAL).ifPresent(this::log);
             context.discovery().permit(permission);
             replication.updateCandidacy();
@@ -223,7 +224,8 @@ public final class DatabaseDiscovery implements MachinePart {
         wasSynced = context.isSynced();
         pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty(), timeout()));
         if (context.discovery().hasPublished(timeout())) {
-            // Lower the recorded timeout before the request, because it may store a shorter timeout at any moment.
+            // If the request writes a shorter timeout to this node's row, assume the shorter timeout from now on,
+            // because the database may apply the write at any moment.
             context.discovery().timeoutPublished(timeout());
         }
         context.emit(new Effect.QueryDiscovery(lastRequest, changes));
@@ -275,8 +277,8 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /**
-     * Postpones a new epoch when a voter has just returned, and while this node's disk does not work. An election after
-     * the voter's return or the disk's recovery probably makes a new epoch unnecessary.
+     * Postpones a new epoch if a voter has just returned, or if this node's disk does not work. Once the voter is back
+     * or the disk has recovered, an election will probably succeed, and no new epoch is needed.
      */
     private void awaitElection() {
         long running =
@@ -340,7 +342,8 @@ public final class DatabaseDiscovery implements MachinePart {
             context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
             dropClaim();
         } else if (context.isSynced() && claimedLog.isPresent()) {
-            // The cluster works again. If the claim still reaches the database, the cluster is formed once more.
+            // Drop the claim to form the cluster, because the cluster works again. If the pending claim still reaches
+            // the database, the cluster is formed once more.
             dropClaim();
         }
     }

@@ -56,8 +56,8 @@ final class DirectoryLineage {
         this.replication = replication;
         this.own = stored;
         this.random = random;
-        // Stay silent until the check if this log has been stored in several tables, because it may conflict with the
-        // logs of the known peers.
+        // If this node's log has been stored in several discovery tables, exchange no messages until the data directory
+        // has been checked. Such a log may conflict with the logs of the known peers.
         context.discovery()
                 .setSilent(context.raft().lastIndex() > 0
                         && stored.filter(lineage -> !lineage.departures().isEmpty())
@@ -69,8 +69,9 @@ final class DirectoryLineage {
     }
 
     /**
-     * Handles a request to the table whose result does not allow the check. An unchecked node then contacts its peers
-     * anyway, because they may need it to work without the database.
+     * Called when a request to the discovery table returns a result against which the data directory cannot be checked.
+     * If the directory is still unchecked, this node contacts its peers anyway, because they may need this node to work
+     * without the database.
      */
     void skipCheck() {
         updateSilence();
@@ -152,16 +153,19 @@ final class DirectoryLineage {
         return Optional.of(RowChange.put(view.lineageRevision(), row));
     }
 
-    /** Returns the lineage that the table should have. The history of this directory is added only if its log is not about to be replaced. */
+    /**
+     * Returns the lineage that the table should have. It includes the history of this data directory, unless the
+     * directory's log is empty or about to be replaced.
+     */
     private Lineage wanted() {
         Lineage table = view.lineage().orElseGet(() -> new Lineage(markForTable()));
         return own.isPresent() && hasData() && !isBehind() ? table.receiving(own.get(), ownLog().end()) : table;
     }
 
     /**
-     * Returns the mark for a table that has no lineage row. If the table has a log, an earlier version wrote it, and it
-     * is probably a restored dump of the table that this directory knows, so it gets the directory's mark. Otherwise
-     * the mark is random.
+     * Returns the {@linkplain Lineage#mark mark} for a table that has no lineage row. A table that has a log but no
+     * lineage was written by an earlier version. It is probably a restored dump of the table that this data directory
+     * last used, and therefore gets the directory's mark. Any other table gets a random mark.
      */
     private long markForTable() {
         return own.isPresent() && view.hasLog() ? own.get().mark() : random.nextLong();

@@ -97,9 +97,13 @@ final class DiscoveryEntries {
     }
 
     /**
-     * Returns true if other nodes must not wait for this node's data. That is the case if this node cannot write, and
-     * so cannot form the cluster, while the database holds a log and either that log has all of this node's committed
-     * entries or this node's disk has failed for good.
+     * Returns true if other nodes must not wait for this node's data. This requires all of the following:
+     *
+     * <ul>
+     *   <li>This node cannot write to its disk, and so cannot form the cluster.
+     *   <li>The database holds a log.
+     *   <li>That log has all of this node's committed entries, or this node's disk has failed for good.
+     * </ul>
      */
     private boolean isDispensable() {
         DiskState disk = context.member().disk();
@@ -130,8 +134,8 @@ final class DiscoveryEntries {
     }
 
     /**
-     * Returns the changes that renew the entry of this node. A node that registers with data also rewrites the entry of the cluster, so that
-     * a concurrent {@link #claim} which has not seen this node fails.
+     * Returns the changes that renew the entry of this node. When a node with data registers, it also rewrites the
+     * cluster entry. This makes a concurrent {@link #claim} fail if the claiming node has not seen this node yet.
      */
     List<RowChange> renewal(InstanceEntry own) {
         List<RowChange> changes = new ArrayList<>(List.of(put(own)));

@@ -23,8 +23,9 @@ import java.util.stream.Collectors;
  */
 final class Exclusion {
     /**
-     * How long this node must watch an unreachable instance work before it treats that instance as out of reach. A
-     * replacement that starts alongside its predecessor usually connects sooner, and so still takes over quickly.
+     * How long this node must see an instance stay active in the table, without hearing from it, before it treats that
+     * instance as unreachable. A replacement that starts alongside its predecessor usually connects within this time,
+     * and so still takes over quickly.
      */
     private static final Duration WATCH_TIME = Duration.ofSeconds(3);
 
@@ -101,8 +102,8 @@ final class Exclusion {
     }
 
     /**
-     * Returns true if this node has seen a leader write to the table for a while without ever reaching it. This node
-     * then cannot tell a pause of that leader from a crash.
+     * Returns true if this node has seen the given leader write to the table for a while, but has never received a
+     * message from it. Without a connection, this node cannot tell whether that leader has paused or crashed.
      */
     boolean hasOnlyWatched(NodeId leader) {
         Watched found = watched.get(leader);

@@ -71,9 +71,9 @@ final class Joining {
     }
 
     /**
-     * Records that a node belongs to a cluster, and asks it next unless another member is already being asked. This
-     * node does not wait for replies from nodes without a cluster, as at the first startup of a cluster, because they
-     * cannot admit it.
+     * Records that a node belongs to a cluster, and sends the next join request to that member, unless another member
+     * is already being asked. A pending request to a node without a cluster is not awaited, because such a node cannot
+     * admit this node. Such requests occur at the first startup of a cluster, for example.
      */
     void memberReached(NodeId member) {
         if (!context.topology().view().contains(member)) {

@@ -48,8 +48,8 @@ final class LogTakeover {
     private boolean hasSeenPlainLog;
 
     /**
-     * When the table first showed this node's row. Before that, a leader may have believed that it was alone, and
-     * written nothing.
+     * When the table first showed this node's row. A leader's silence counts only from this time, because until then
+     * the leader may have believed that it was alone, and so written nothing.
      */
     private OptionalLong registeredNanos = OptionalLong.empty();
 
@@ -143,8 +143,8 @@ final class LogTakeover {
         if (!isAbandoned
                 && head.filter(each -> each.log().isOpen() && isOnlyWatched(each))
                         .isPresent()) {
-            // Postpone a new epoch, so that this node takes over the log in the current epoch if the unreachable leader
-            // stays silent.
+            // Postpone a new epoch. If the unreachable leader stays silent, this node can then take over the log within
+            // the current epoch.
             view.clusterActive(context.nanos());
         }
         boolean isOpen = isAbandoned
@@ -164,8 +164,8 @@ final class LogTakeover {
                 && context.member().isCaughtUp()
                 && context.raft().membership().isVoter(context.self());
         if (isOpen || hasLostLeader || (isAbandoned && context.raft().lastIndex() > 0)) {
-            // Offer an abandoned log again even if it is unchanged, because Raft ignores the offer while it installs a
-            // snapshot.
+            // Pass an abandoned log to Raft again even if the log is unchanged, because Raft ignores the log while it
+            // installs a snapshot.
             boolean mayRepeat = isAbandoned && !context.raft().database().hasLostData();
             own.filter(each -> canBeAdopted(each) && (mayRepeat || each.revision() != offeredRevision))
                     .ifPresent(each -> load(each, context.raft().commit(), this::offer));
@@ -179,9 +179,9 @@ final class LogTakeover {
     }
 
     /**
-     * Returns true if the leader that owns the stored log has been silent for too long, has no row, or is this node
-     * itself. The silence counts at the earliest from when this node lost its quorum, because a leader that misses a
-     * voter keeps writing to the database.
+     * Returns true if the stored log is abandoned: the leader that owns it has not written for too long, has no row, or
+     * is this node itself. Time before this node lost its quorum does not count as silence, because a leader may start
+     * to write regularly only once it misses a voter.
      */
     private boolean isAbandoned(LogHead head, long sentNanos) {
         long silence = Math.min(

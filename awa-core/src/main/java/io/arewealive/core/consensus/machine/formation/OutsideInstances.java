@@ -30,9 +30,10 @@ final class OutsideInstances {
     }
 
     /**
-     * Updates the instances that have not joined. While this node is out of sync with the cluster, as after a database
-     * outage, it cannot tell who has joined. It then keeps the instances that were already overdue, so that their
-     * problem is not resolved and raised again, and gives the other instances their full time again.
+     * Updates the set of instances that have not joined. While this node is out of sync with the cluster, as after a
+     * database outage, it cannot tell which instances have joined. It then keeps the instances that were already
+     * overdue, so that their problem is not resolved and raised again. For all other instances, the time allowed for
+     * joining starts over.
      */
     void tableRead() {
         if (!context.isSynced()) {
@@ -50,8 +51,9 @@ final class OutsideInstances {
     }
 
     /**
-     * Returns a problem for the first instance that has failed to join for too long. The limit includes the discovery
-     * timeout, because the row of an instance that has exited counts as renewed for that long.
+     * Returns a problem for the first instance that has failed to join for too long. The time allowed for joining
+     * includes the discovery timeout, because an instance that has exited still appears to be running until that
+     * timeout has passed.
      */
     Optional<Problem> problem() {
         return sinceNanos.entrySet().stream()

@@ -93,8 +93,8 @@ final class RestartedInstances {
             return true;
         }
         if (!view.isCurrent()) {
-            // Accept the message unchecked, because old voters must yield to a new epoch even if they cannot reach the
-            // database.
+            // Accept the message unchecked while the table cannot be read. The voters of an old epoch must yield to a
+            // new epoch even if they cannot reach the database.
             return false;
         }
         Message message = in.message().withoutEpoch();
@@ -112,8 +112,8 @@ final class RestartedInstances {
     }
 
     /**
-     * Tells the sender to retry its command instead of waiting for a timeout. If the sender uses this table, the next
-     * read will confirm that.
+     * Tells the sender to retry its command, so that it does not wait for a timeout. If the sender uses the same
+     * discovery table as this node, the next read of the table shows its row.
      */
     private void requestRetry(NodeId sender, Message.Submit submit) {
         try {

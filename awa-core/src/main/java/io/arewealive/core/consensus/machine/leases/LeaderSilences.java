@@ -10,12 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Lets a new Raft leader determine the latest time at which an earlier leader can have confirmed a lease keep-alive.
+ * Lets a new Raft leader determine the latest time at which an earlier leader may have confirmed a lease keep-alive.
  *
- * <p>Each keep-alive was confirmed by a quorum that received a heartbeat after it, and any quorum of the new term
- * includes one of those nodes. Each voter therefore reports with its vote how long ago it last heard from a leader. If
- * the voters have been replaced since, this node has itself received the entry that replaced them. Called from the
- * node's loop only.
+ * <p>A leader confirms a keep-alive only after a quorum has received a later heartbeat. Any quorum of the new term
+ * includes a node from that earlier quorum. Each voter therefore reports, with its vote, how long ago it last heard
+ * from a leader. The result also holds if the voters have been replaced since the keep-alive, because the new leader
+ * has then itself received the entry that replaced them. Called from the node's loop only.
  */
 public final class LeaderSilences {
 
@@ -66,8 +66,9 @@ public final class LeaderSilences {
         long now = context.nanos();
         long own = now - context.raft().lastReplicationNanos();
         Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
-        // Under the DATABASE rule, the database may have confirmed a keep-alive at any time, so its silence is 0. Under
-        // the WHEEL rule, a keep-alive needs all voters, so this node's own silence applies.
+        // Determine the silence to count for the database. Under the DATABASE rule it is 0, because the database may
+        // have confirmed a keep-alive at any time. Under the WHEEL rule it equals this node's own silence, because a
+        // keep-alive needs all voters.
         long ofDatabase = context.raft().membership().has(QuorumRule.DATABASE) ? 0 : own;
         Map<NodeId, Long> known = Map.of(context.self(), own, Membership.DATABASE, ofDatabase);
         long ofQuorum = context.raft()

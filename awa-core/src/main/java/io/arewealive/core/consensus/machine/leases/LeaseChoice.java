@@ -29,13 +29,13 @@ public final class LeaseChoice {
     private static final double MAX_SMALL_LIMIT = 1.0;
 
     /**
-     * The maximum wait for the first lease choice, so that an unresponsive database does not delay the node's work any
-     * longer.
+     * The maximum time that a starting node waits for the long lease to take effect before it begins its work. This
+     * limits the delay that an unresponsive database can cause.
      */
     private static final long MAX_FIRST_CHOICE_NANOS = Duration.ofSeconds(3).toNanos();
 
     /**
-     * The parameters of the lease choice.
+     * The parameters for choosing between the configured lease and the long lease.
      *
      * @param isAllowed tells from the cluster-wide settings whether this node may choose the long lease
      * @param cpuLimit returns the current CPU quota of this process, in cores
@@ -75,12 +75,16 @@ public final class LeaseChoice {
         this.context = context;
     }
 
-    /** Sets the parameters of the lease choice. Call before the first step. */
+    /** Sets the parameters for choosing the lease duration. Call before the first step. */
     public void begin(Setup given) {
         setup = given;
     }
 
-    /** Chooses the lease again after a step that ran late by the given time. */
+    /**
+     * Chooses between the configured lease and the long lease again.
+     *
+     * @param lateNanos how much later than requested the current step runs
+     */
     public void tick(long lateNanos) {
         if (context.clock().uptimeNanos() >= setup.startup().toNanos() && delays.add(lateNanos, context.nanos())) {
             overloadedNanos = Optional.of(context.nanos());
@@ -123,8 +127,8 @@ public final class LeaseChoice {
     }
 
     /**
-     * Returns true once the first lease choice is made, so that work may begin. Work claimed earlier would use the
-     * short lease, which could expire before the long lease applies.
+     * Returns true once this node has chosen its initial lease duration, so that work may begin. Work claimed earlier
+     * would use the shorter configured lease, which could expire before the long lease applies.
      */
     public boolean hasChosen() {
         return hasChosen;

@@ -98,8 +98,9 @@ public final class LeaseExpiry implements MachinePart {
     }
 
     /**
-     * Starts the timer of a lease. If this node is replaying a log that it took over from the database, the timer
-     * starts when that log went silent, so that a new instance does not wait for the same period twice.
+     * Starts the timer of a lease, normally at the current time. If this node is replaying a log that it took over from
+     * the database, the timer starts at the time since which that log was seen unchanged. A new instance has already
+     * waited through that period, and need not wait for it again.
      */
     private void startTimer(Term term) {
         long now = context.nanos();

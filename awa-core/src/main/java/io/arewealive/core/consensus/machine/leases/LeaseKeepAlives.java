@@ -68,8 +68,9 @@ public final class LeaseKeepAlives implements MachinePart {
     private final Map<Long, Requester> unconfirmed = new HashMap<>();
 
     /**
-     * When this node last applied an entry that concerns more than leases, or a keep-alive last failed. Shortly after
-     * that, renewals go straight to the log, because a keep-alive would probably fail and only delay the renewal.
+     * When this node last applied an entry that concerns more than leases, or last saw a keep-alive fail. For a short
+     * time afterward, renewals go straight to the log, because a keep-alive would probably fail and only delay the
+     * renewal.
      */
     private long busyNanos;
 
@@ -166,7 +167,8 @@ public final class LeaseKeepAlives implements MachinePart {
 
     /**
      * Handles a keep-alive request on the leader. The request is refused while the log has unapplied entries, because
-     * one of them may remove a lease, and the log is being written anyway.
+     * one of those entries may remove a lease. A keep-alive would also save little then, since the log is being written
+     * anyway.
      */
     private void requested(Requester requester, List<Long> leases) {
         boolean isLogIdle = context.raft().applied() == context.raft().lastIndex();

@@ -5,8 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Distinguishes an event loop that keeps running late from a loop that has paused once. A lease renewal passes through
- * about fifteen threads, so delays that are harmless alone use up a short lease if each thread suffers them.
+ * Distinguishes an event loop that keeps running late from a loop that has paused once. Repeated delays matter because
+ * a lease renewal passes through about fifteen threads. A delay that is harmless in one thread can use up a short lease
+ * if it occurs in all of them.
  */
 final class LoopDelays {
     private static final long LATE_NANOS = Duration.ofMillis(50).toNanos();

@@ -33,8 +33,9 @@ public final class Admission {
     }
 
     /**
-     * Returns true if another node with the same name is still online according to a log from the database, although
-     * this node has not heard from it. The leader is about to decide whether that predecessor is offline.
+     * Returns true if the state of another node with the same name is still undecided. That is the case if the database
+     * is in the quorum, and the log says that the other node is online, but this node has not heard from it. The leader
+     * is about to decide whether that predecessor is offline.
      */
     static boolean isNameInDoubt(MachineContext context, Node node) {
         return context.raft().membership().usesDatabase()
@@ -74,8 +75,9 @@ public final class Admission {
     }
 
     /**
-     * Returns true if another node with the same name is running, but the log does not show that yet. That node would
-     * count as gone and be replaced, so the join request is ignored until it is repeated.
+     * Returns true if another node with the same name is running, but the log does not record its state yet. The caller
+     * then ignores the join request, and the joining node repeats it later. Otherwise the running node would count as
+     * gone and be replaced.
      */
     private boolean isNameOfNewMember(Node joining) {
         return context.state()

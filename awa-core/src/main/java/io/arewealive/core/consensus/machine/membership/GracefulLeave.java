@@ -165,8 +165,9 @@ public final class GracefulLeave implements MachinePart {
     }
 
     /**
-     * Returns true if the database is unreachable and at most one other node is online. Waiting is then pointless: the
-     * other voter cannot continue alone until the database is back, and then needs no membership change.
+     * Returns true if the database is unreachable and at most one other node is online. This node then need not wait to
+     * be removed from the voters. The other voter cannot continue alone while the database is unreachable, and once the
+     * database is back, it can continue without a membership change.
      */
     private boolean isPairWithoutDatabase() {
         return !context.discovery().isReached()

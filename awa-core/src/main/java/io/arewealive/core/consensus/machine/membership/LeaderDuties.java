@@ -92,8 +92,9 @@ public final class LeaderDuties implements MachinePart {
     }
 
     /**
-     * Raises the fencing tokens to a floor derived from the wall clock if this leader has never followed another one,
-     * because its log may come from a restored database. Call before any other command of a new leader.
+     * Raises the fencing tokens to a floor derived from the wall clock. This applies only to a leader that uses the log
+     * in the database and has never followed another leader, because that log may come from a restored database. Call
+     * before a new leader submits any other command.
      */
     public void raiseTokens() {
         if (context.isLeader()
@@ -104,7 +105,10 @@ public final class LeaderDuties implements MachinePart {
         }
     }
 
-    /** Retries a waiting voter change at once, because Raft accepts it only shortly after a database response. */
+    /**
+     * Called after a response from the database. If a voter change is waiting for such a response, retries the change
+     * at once, because Raft accepts it only for a short time after the response.
+     */
     public void databaseAnswered() {
         if (voters.takeAwaitsDatabase()) {
             voters.skipPause();

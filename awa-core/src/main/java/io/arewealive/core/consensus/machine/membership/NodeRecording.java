@@ -38,7 +38,10 @@ final class NodeRecording {
     private final Map<NodeId, Long> offlineSince = new HashMap<>();
     private final Map<NodeId, Long> silentSince = new HashMap<>();
 
-    /** The nodes in the log that this leader has taken over, until it hears from them. */
+    /**
+     * The nodes that were listed in the log when this leader took that log over. A node is removed from this set once
+     * this leader hears from it.
+     */
     private final Set<NodeId> predecessors = new HashSet<>();
 
     private long leadingTerm = -1;
@@ -72,7 +75,10 @@ final class NodeRecording {
         silentSince.keySet().removeIf(id -> context.state().table().find(id).isEmpty());
     }
 
-    /** Remembers the nodes in a log that this leader is taking over. Call in every step, because this node may finish joining before the duties are due again. */
+    /**
+     * Remembers the nodes that are listed in the log while this leader takes that log over. Call in every step, because
+     * this node may finish joining before the other {@linkplain LeaderDuties leader duties} are due again.
+     */
     void notePredecessors() {
         if (!context.isLeader()) {
             predecessors.clear();
@@ -86,7 +92,9 @@ final class NodeRecording {
                 || (!context.member().isCaughtUp() && context.discovery().hasLog());
     }
 
-    /** Submits the next command that the log lacks for this node, if there is one. */
+    /**
+     * Submits the next command that is needed to bring the log's record of the given node up to date, if there is one.
+     */
     void updateNode(Node node) {
         if (context.liveness().isOnline(node.id())) {
             predecessors.remove(node.id());

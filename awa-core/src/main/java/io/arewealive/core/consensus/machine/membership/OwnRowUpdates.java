@@ -57,8 +57,8 @@ public final class OwnRowUpdates {
             return;
         }
         nextAttemptNanos = context.nanos() + RETRY_NANOS;
-        // Ask to replace a node of the same name if this node has no row, because a recovery can bring back the row
-        // that it had replaced.
+        // If this node has no row, repeat its configured request to replace a node of the same name. A recovery can
+        // bring back the row of the node that this node replaced earlier.
         boolean replaces = row.isEmpty() && context.setup().joinOptions().replace();
         CommandId id = submissions.newCommandId();
         pendingCommand = Optional.of(id);
@@ -95,8 +95,8 @@ public final class OwnRowUpdates {
                     Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
         }
         if (refusal.isPresent()) {
-            // Retry sooner if this node has no row: it cannot work without one, and its predecessor may be about to
-            // count as lost.
+            // Retry sooner if this node has no row, because it cannot work without one. A retry may succeed soon, when
+            // the node's predecessor is declared lost.
             nextAttemptNanos = context.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
         }
         context.changes().changedNow();

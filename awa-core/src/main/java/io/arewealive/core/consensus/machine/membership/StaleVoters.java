@@ -74,7 +74,10 @@ public final class StaleVoters implements MachinePart {
                 .forEach(this::restore);
     }
 
-    /** Restores the progress of a node from a log entry, committed or not: the leader that wrote the entry had received it. */
+    /**
+     * Restores the recorded progress of a node from a log entry. The entry need not be committed, because even then it
+     * proves that the node reported this progress to a leader.
+     */
     private void restore(Entry entry) {
         try {
             if (Envelope.decode(entry.payload()).command() instanceof Command.RecordProgress it) {
@@ -178,8 +181,8 @@ public final class StaleVoters implements MachinePart {
     }
 
     /**
-     * Returns true if this node knows an incarnation of the sender that is missing from the sender's own history, and
-     * reports the outdated data.
+     * Returns true if the sender's incarnation history lacks an incarnation that this node knows of. In that case, this
+     * method also reports that the sender's data is outdated, unless the sender has only just started.
      */
     private boolean isStartUnknown(NodeId from, IncarnationHistory starts) {
         if (!starts.contradicts(received(from).incarnation())

@@ -199,7 +199,8 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         if (!membership.equals(context.raft().membership())) {
             membership = context.raft().membership();
-            // Recompute the index that the other node must reach, because it needs the membership entry, too.
+            // Recompute the log index that the other node must reach before the record can require both nodes again.
+            // That index must include the new membership entry.
             jointTerm = -1;
             readSoon();
         }
@@ -243,8 +244,8 @@ public final class TwoNodeQuorum implements MachinePart {
     }
 
     /**
-     * Returns the other voter if there are exactly two voters. During a membership change, the outgoing or incoming
-     * pair counts only if the record refers to that pair.
+     * Returns the other voter if this node is one of exactly two voters. During a membership change, the outgoing or
+     * the incoming voters count as such a pair only if the tie-breaker record names them.
      */
     private Optional<NodeId> other() {
         Membership current = context.raft().membership();
@@ -295,8 +296,8 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         boolean isMine = named.isPresent();
         if (isRecordOutdated() && decidedLast(other)) {
-            // The other node decided last, so only it may correct the outdated record. It does not touch a record that
-            // names this node, so hand such a record over to it.
+            // Only the other node may correct the outdated record, because it was the last to decide. However, the
+            // other node never changes a record that names this node. Rewrite such a record to name the other node.
             return isMine && isAvailable(other) ? Optional.of(nextRecord(other, Optional.of(other))) : Optional.empty();
         }
         boolean isDoubtful = isDoubtful(other);
@@ -308,8 +309,8 @@ public final class TwoNodeQuorum implements MachinePart {
         if (isFirst && !hasSameTieBreaker(other)) {
             return Optional.empty();
         }
-        // True if this node knows more about the record than the other node, which then cannot correct the record even
-        // as the leader.
+        // True if this node knows something about the record that the other node does not. The other node then cannot
+        // correct the record, even if it is the leader.
         boolean knowsMore = isMine || isDoubtful || isRecordOutdated();
         boolean mayEnd = !decidesAlone && isAvailable(other) && (hasEverything(other) || (follows(other) && knowsMore));
         TieBreakerRecord both = nextRecord(other, Optional.empty());
@@ -364,7 +365,7 @@ public final class TwoNodeQuorum implements MachinePart {
         return highest.flatMap(TieBreakerRecord::alone).equals(Optional.of(other));
     }
 
-    /** Returns whether this node may claim the record, as far as the record and its own state allow it. */
+    /** Returns whether the tie-breaker record and this node's own state allow this node to claim the record. */
     private boolean mayClaim(NodeId other) {
         boolean isFit = context.member().disk() == DiskState.WORKS
                 && !context.member().isLeaving()
@@ -395,8 +396,8 @@ public final class TwoNodeQuorum implements MachinePart {
     }
 
     /**
-     * Returns true if the other node has on disk everything that may have been decided without it, and has been
-     * required for all later decisions.
+     * Returns true if the other node has fully rejoined: it has on disk every entry that may have been committed
+     * without it, and every later commit has required both nodes.
      */
     private boolean hasEverything(NodeId other) {
         return context.isLeader()

@@ -151,7 +151,9 @@ final class VoterChanges {
     }
 
     /**
-     * Transfers the Raft leadership if this node is shutting down while still a voter, or is a witness. A witness can win an election because its log counts like any other; it hands over to a full node that has caught up.
+     * Transfers the Raft leadership if this node is a witness, or if it is shutting down while still a voter. A witness
+     * can win an election, because its log counts like any other log. It then hands over to a voter that has caught up
+     * and is not a witness.
      */
     void transferLeadership() {
         boolean stops = leaving.containsKey(context.self())

@@ -55,9 +55,9 @@ final class VoterProgress {
     }
 
     /**
-     * Records the current incarnation of a voter in the log, unless it is already recorded. The record precedes every
-     * decision that depends on hearing from this incarnation, so all nodes that take part in later decisions know of it,
-     * even after a restart.
+     * Records the current incarnation of a voter in the log, unless it is already recorded. In the log, this record
+     * precedes every decision that depends on a message from that incarnation. Every node that takes part in later
+     * decisions therefore knows of the incarnation, even after a restart.
      */
     void recordStart(NodeId voter) {
         if (!context.isLeader()
@@ -85,7 +85,10 @@ final class VoterProgress {
         }
     }
 
-    /** Records the progress of the voters if no other command has carried it in time. */
+    /**
+     * Records the progress of the voters in a write of its own, if the record is due and has waited too long to share a
+     * write with another command.
+     */
     void recordOverdueProgress() {
         recordProgressIfDueFor(PROGRESS_WAIT_NANOS);
     }

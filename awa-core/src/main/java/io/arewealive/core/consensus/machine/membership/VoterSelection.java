@@ -79,8 +79,8 @@ final class VoterSelection {
         if (!current.usesDatabase() && !canChangeOver) {
             return selectMajority(candidates, leaving, max).map(Membership::of);
         }
-        // Do not let the database alone decide unless it has the log and responds in time. Under that rule a failed
-        // database stops all writes, even if the other voters return.
+        // Switch to the rule under which the database alone is the quorum only if the database has the log and responds
+        // in time. Under that rule, a failed database stops all writes, even if the other voters return.
         return Optional.of(selectWithDatabase(setting, candidates, leaving, max))
                 .filter(next -> raft.isSettled() && !next.voters().isEmpty() && !next.equals(current))
                 .filter(next -> !next.isOpen()
@@ -90,8 +90,8 @@ final class VoterSelection {
 
     /**
      * Selects the voters when the database is part of the quorum. All working nodes vote, up to the maximum. A silent
-     * voter is removed quickly, because without the database only all voters together can continue. A leader that is
-     * stopping lets the database alone decide, because its successors may be stopping, too.
+     * voter is removed quickly, because if the database fails, the cluster can continue only with all voters. A leader
+     * that is stopping makes the database alone the quorum, because its successors may be stopping, too.
      */
     private Membership selectWithDatabase(
             QuorumSetting setting, List<NodeId> candidates, Set<NodeId> leaving, int max) {
@@ -132,8 +132,8 @@ final class VoterSelection {
         RaftView raft = context.raft();
         Set<NodeId> now = raft.membership().voters();
         if (now.size() == 2 && !awaySince.isEmpty() && !candidates.isEmpty()) {
-            // Remove the absent voter first, and add the candidate in a later change. In a single change, the new voter
-            // could get the longer log, and then neither node could be elected.
+            // Remove the absent voter first, and add the candidate in a later change. If one change did both, the new
+            // voter could end up with a longer log than this node, and then neither node could be elected.
             return raft.isAlone() ? Optional.of(Set.of(context.self())) : Optional.empty();
         }
         List<NodeId> usable = withWorkingVoters(candidates, leaving);

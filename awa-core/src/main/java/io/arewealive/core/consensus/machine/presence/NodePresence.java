@@ -172,9 +172,9 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Pings a cluster member outside the view that has answered this node's search, if this node has no quorum. No
-     * member would contact this node on its own if this node's row has been deleted. No ping is sent shortly after
-     * startup, because a copy of a running node has to be rejected first.
+     * Called when a cluster member outside the view has answered this node's search. Pings that member if this node has
+     * no quorum, because this node's row may have been deleted, and then no member would contact it unasked. Sends no
+     * ping shortly after startup: this process may be a copy of a running node, and such a copy must be rejected first.
      */
     public void memberReached(NodeId member) {
         if (!context.raft().quorum() && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS) {
@@ -217,10 +217,12 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Determines whether this node has caught up, which requires it to apply everything that the leader had in its log.
-     * Any of those entries may have been acknowledged, including entries that a new leader inherited and has not
-     * applied itself. Raft messages to voters do not contain the leader's last index, so this node asks a newly known
-     * leader for it at once, and asks again in case the reply is lost.
+     * Determines whether this node has caught up, which means that it has applied every entry that the leader had in
+     * its log. Any of those entries may have been acknowledged to a client, even an entry that a new leader inherited
+     * and has not applied yet.
+     *
+     * <p>Raft messages to voters do not contain the leader's last index. This node therefore asks for that index as
+     * soon as it learns of a leader, and repeats the request in case the reply is lost.
      */
     public void updateCaughtUp() {
         if (context.raft().quorum()) {
@@ -358,10 +360,12 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns true if a node must be removed from the network view. In a large cluster, only certain or lasting losses
-     * count, because the return of a node requires a view merge, whose load delays further nodes on a busy machine. A
-     * node that has left a large cluster counts at once, because most nodes have no connection to it and so cannot wait
-     * for that connection to close.
+     * Returns true if a node must be removed from the network view.
+     *
+     * <p>In a large cluster, an offline node is removed only if its process has exited or the loss has lasted for a
+     * while. A removed node can return only through a view merge, and on a busy machine the load of a merge delays
+     * further nodes. A node that has left a large cluster is removed at once, because most nodes have no connection to
+     * it and so cannot wait for that connection to close.
      */
     private boolean isLost(Peer peer) {
         if (!context.topology().isLargeCluster()) {
@@ -419,8 +423,8 @@ public final class NodePresence implements MachinePart {
         if (online.isEmpty()) {
             online.addAll(sourcesWithoutTable());
         }
-        // Also offer recent contacts as sources, because the known voters may be outdated, and a node without a row has
-        // no neighbors to monitor.
+        // Also let Raft pull from nodes that have recently contacted this node. The known voters may be outdated, and
+        // while this node has no row, it monitors no neighbors that it could pull from.
         contacts.stream()
                 .filter(node -> isUnlisted(node) || (!context.isInTable() && isHealthy(node)))
                 .forEach(online::add);
@@ -431,9 +435,10 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns the nodes from which to pull the log while no node in the node table is online. Recent contacts are
-     * preferred to the network view: a large view would cost many connections, and a small view may consist of nodes
-     * that have no log either, next to a cluster whose view is suspended.
+     * Returns the nodes from which to pull the log while no node in the node table is online. Nodes that have recently
+     * contacted this node are preferred to the members of the network view. Pulling from a large view would cost many
+     * connections. A small view may consist only of nodes that have no log either, if the cluster itself has suspended
+     * its view.
      */
     private Set<NodeId> sourcesWithoutTable() {
         Set<NodeId> sources = new HashSet<>(context.member().isCaughtUp() ? List.of() : contacts);

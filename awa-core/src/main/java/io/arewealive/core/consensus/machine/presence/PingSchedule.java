@@ -45,8 +45,9 @@ final class PingSchedule {
     }
 
     /**
-     * Returns true if pings are needed in a large cluster: while the neighbors have not settled, and otherwise once per
-     * idle interval. A ping requests heartbeats from a node that does not regard this node as its neighbor.
+     * Returns true if pings are needed in a large cluster. They are needed in every round until the neighbors have
+     * settled, and then once per idle interval. Their purpose is to request heartbeats from a node that does not regard
+     * this node as its neighbor.
      */
     private boolean isNeededByNeighbours(NodeFacts own) {
         return !context.topology().hasSettledNeighbours()

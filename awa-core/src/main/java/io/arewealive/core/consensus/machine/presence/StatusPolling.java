@@ -34,7 +34,7 @@ public final class StatusPolling implements MachinePart {
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
 
     /**
-     * The number of nodes that are pinged per round if this node monitors all nodes although there are many. The nodes
+     * The maximum number of nodes to ping per round when this node monitors all nodes. If there are more nodes, they
      * take turns.
      */
     private static final int MAX_PROBES = 16;
@@ -206,9 +206,9 @@ public final class StatusPolling implements MachinePart {
     }
 
     /**
-     * Pings the nodes outside the view that this node observes as offline, although the log says that they are online.
-     * After a partition, two followers would otherwise meet only when their views have merged, which may take several
-     * attempts.
+     * Pings each node that is online according to the log, but is outside the view and offline as observed by this
+     * node. Without these pings, two followers would regain contact after a partition only when their views have
+     * merged, which may take several attempts.
      */
     private void askReturnedNodes() {
         if (context.raft().quorum() && !context.topology().isLargeCluster()) {

@@ -222,7 +222,10 @@ public final class DatabaseUpdates implements MachinePart {
                 || context.localEvents().last() > storedLocalEvent;
     }
 
-    /** Returns whether the database contains a prefix of the state's change list, which can be continued. */
+    /**
+     * Returns true if the node table changes in the database are a prefix of the changes in the replicated state, so
+     * that the missing changes can be appended.
+     */
     private boolean isPrefix() {
         long version = stored.map(Input.Stored::version).orElse(0L);
         ChangeHash hash = stored.map(Input.Stored::hash).orElse(ChangeHash.EMPTY);

@@ -75,8 +75,8 @@ final class AbsentNodePings {
     }
 
     /**
-     * Returns the voters that are not online, as long as this node has not caught up. A starting node pings them in
-     * case it cannot catch up from its neighbors.
+     * Returns the voters that are not online, or an empty list once this node has caught up. A starting node pings
+     * these voters in case it cannot catch up from its neighbors.
      */
     private List<NodeId> neededVoters() {
         return context.raft().membership().voters().stream()

@@ -17,10 +17,13 @@ import java.util.function.Predicate;
  * the failure decisions in the log or, without a quorum, from the observations that neighbors relay. Called from the
  * node's loop only.
  *
- * <p>For a monitored node, this node's own observation counts, with two exceptions. A reported loss is adopted if this
- * node has not heard from the node recently either. A new decision is adopted if this node does not observe the node as
- * online, so that a node that has just returned gets the full timeout to be heard before this node contradicts the
- * decision.
+ * <p>For a monitored node, this node's own observation takes precedence, with two exceptions:
+ *
+ * <ul>
+ *   <li>A reported loss is adopted if this node has not heard from the monitored node recently either.
+ *   <li>A new failure decision is adopted if this node does not observe the monitored node as online. A node that has
+ *       just returned thus gets the full timeout to be heard before this node contradicts the decision.
+ * </ul>
  */
 final class DistantNodes {
     private final MachineContext context;
@@ -47,8 +50,8 @@ final class DistantNodes {
      */
     void followLog(Predicate<NodeId> isRelayed) {
         boolean isRejoining = quorumReturn.isRejoining();
-        // Just after an election, keep the losses that neighbors have relayed during it, because the new leader is
-        // about to record them.
+        // Just after an election, keep the losses that neighbors relayed during the election, even though the log does
+        // not show them. The new leader is about to record them.
         boolean keepsLosses = quorumReturn.isRepairing();
         quorumReturn.updateOwnSide();
         decisionsSeen.keySet().retainAll(context.liveness().nodes());

@@ -116,8 +116,8 @@ final class FactsDirectory {
             long atNanos = context.nanos() - each.ageMillis() * 1_000_000;
             Optional<PeerFacts.Report> known = context.peers().reportOf(each.node());
             if (context.liveness().peer(each.node()).isEmpty()) {
-                // Do not advance the cursor if the row of a new node has not arrived yet, so that its facts are sent
-                // again.
+                // If this node does not have the row of a new node yet, do not advance the cursor. The leader then
+                // sends the facts of that node again.
                 isComplete &= each.node().equals(context.self());
             } else if (known.isEmpty() || atNanos - known.get().atNanos() > 0) {
                 context.peers().reported(new PeerFacts.Report(each.node(), each.facts(), atNanos, each.lag()));

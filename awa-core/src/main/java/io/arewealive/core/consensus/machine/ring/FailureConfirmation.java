@@ -61,9 +61,11 @@ public final class FailureConfirmation {
     }
 
     /**
-     * Replaces the observations that one observer has reported. Returns true if the report contains any observation or
-     * withdraws any. A loss that follows a reported suspicion counts as new, even if the observer has {@linkplain
-     * ReturnedObservers just returned}.
+     * Replaces the observations that one observer has reported. Returns true if the report contains or withdraws any
+     * observation.
+     *
+     * <p>Losses from an observer that has {@linkplain ReturnedObservers just returned} are normally disregarded.
+     * However, a loss counts as new, and is accepted, if the observer has first reported the node as suspect.
      */
     boolean reported(NodeId observer, List<Observation> reported) {
         Map<NodeId, Received> withdrawn = new HashMap<>();
@@ -98,9 +100,9 @@ public final class FailureConfirmation {
     }
 
     /**
-     * Returns the nodes that the leader has to monitor itself: nodes with a report that differs from the log, new
-     * nodes, and nodes that have left and become offline if they do not return. The set is empty unless this node is
-     * the leader.
+     * Returns the nodes that the leader has to monitor itself: nodes for which a report differs from the log, new
+     * nodes, and nodes that have left. A node that has left is monitored because it becomes offline if it does not
+     * return. The set is empty unless this node is the leader.
      */
     Set<NodeId> nodesToExamine() {
         if (!context.isLeader()) {
@@ -190,7 +192,10 @@ public final class FailureConfirmation {
                                 + context.liveness().backoffNanos();
     }
 
-    /** Returns whether an observer has heard a node for longer than it would need to notice a failure. */
+    /**
+     * Returns true if the observer has kept reporting the node as online for at least as long as it would need to
+     * detect a failure.
+     */
     private boolean keepsHearing(Received report) {
         return report.isOnline() && report.lastNanos() - report.sinceNanos() >= detectionNanos();
     }

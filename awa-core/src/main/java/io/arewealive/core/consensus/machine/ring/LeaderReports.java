@@ -79,8 +79,8 @@ final class LeaderReports {
     }
 
     /**
-     * Returns true if this node has withdrawn an observation that it reported. If the log has merely caught up with the
-     * observation, no further report is needed.
+     * Returns true if this node no longer holds an observation that it reported, and must tell the leader. Returns
+     * false if the log now agrees with the observation, because no further report is needed then.
      */
     private boolean isRetracted(Observation sent, List<Observation> differing) {
         return !differing.contains(sent) && context.differsFromLog(sent.node(), sent.state());

@@ -104,8 +104,9 @@ final class Neighbours {
     }
 
     /**
-     * Discards the losses that this node has observed during a partition, so that the log applies again. Asking whether
-     * those nodes are back would need a connection to each, and the views may take many seconds to merge.
+     * Discards the losses that this node observed during a partition, so that the failure decisions in the log apply to
+     * those nodes again. This node does not check whether the nodes are back, because that would need a connection to
+     * each of them, and the views may take many seconds to merge.
      */
     void rejoined() {
         disputed.removeIf(node -> !context.liveness().isOnline(node));
@@ -136,9 +137,9 @@ final class Neighbours {
     }
 
     /**
-     * Returns true if a node that this node has never heard from still counts as running, because the log says that it
-     * is online. A leader that monitored all nodes would have recorded a loss by now; otherwise the leader relies on
-     * the reports of neighbors.
+     * Returns true if this node has never heard from the given node, but counts it as running because the log says that
+     * it is online. The log can be trusted here. If the leader monitors all nodes, it would have recorded a loss by
+     * now. If it does not, it relies on the reports of neighbors.
      */
     private boolean isCountedByLeader(Peer peer) {
         return peer.state() == NodeState.UNKNOWN
@@ -161,8 +162,8 @@ final class Neighbours {
         lostNanos.values().removeIf(since -> now - since > RECENT_LOSS_SUSPECTS * suspect);
         removeExpiredSubscriptions();
 
-        // Select no neighbors while this node has no row, because a new node replays earlier versions of the node
-        // table.
+        // Select no neighbors while this node has no row, because a new node may still be replaying outdated versions
+        // of the node table.
         ring = context.isInTable()
                 ? Ring.neighbours(context.self(), context.liveness().nodes(), this::presence)
                 : Set.of();
@@ -190,8 +191,9 @@ final class Neighbours {
     }
 
     /**
-     * Returns the upstream nodes to monitor as well while a neighbor is silent, which may indicate a partition. An idle
-     * pull would take seconds to notice that its source is on the other side.
+     * Returns the upstream nodes to monitor in addition to the neighbors. They are monitored only while a neighbor is
+     * silent, which may indicate a partition. Without monitoring, an idle pull would take seconds to notice that its
+     * upstream node is on the other side of the partition.
      */
     private List<NodeId> upstreamsInDoubt() {
         boolean hasSilentNeighbour = lostNanos.keySet().stream()

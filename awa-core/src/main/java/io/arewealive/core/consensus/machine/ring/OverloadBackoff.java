@@ -21,8 +21,8 @@ public final class OverloadBackoff {
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
     /**
-     * The message states twice the extra time, which applies first on the monitoring nodes and then on the leader that
-     * confirms their reports.
+     * The problem message. It states twice the extra time because the extra time applies twice: first on the monitoring
+     * nodes, and then on the leader, which confirms their reports.
      */
     private static final String MESSAGE =
             "failure detection is slowed down after a series of false alarms: a hanging node is reported about "

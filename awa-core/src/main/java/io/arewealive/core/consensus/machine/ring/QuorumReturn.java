@@ -18,8 +18,8 @@ final class QuorumReturn {
     private static final long REPAIR_NANOS = Duration.ofSeconds(1).toNanos();
 
     /**
-     * If no node from this side of the partition has come back online in the log for this long, the remaining nodes are
-     * really unreachable.
+     * The maximum wait for the next node from this node's side of a partition to come back online in the log. After
+     * this time, the remaining nodes are considered unreachable.
      */
     private static final long MAX_GAP_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -28,14 +28,14 @@ final class QuorumReturn {
     private final MachineContext context;
 
     /**
-     * The nodes that were on this node's side of a partition and are still offline in the log. They count as online as
-     * long as nodes from this side keep returning.
+     * The nodes that were on this node's side of a partition and are still offline in the log. This node treats them as
+     * online as long as the log keeps recording the return of other nodes from this side.
      */
     private final Set<NodeId> awaited = new HashSet<>();
 
     /**
-     * The nodes that this node had lost although they are online in the log. If the log marks them all as lost, this
-     * node was on the side with the quorum.
+     * The nodes that were on the other side of a partition: this node had lost them, although they are online in the
+     * log. If the log later marks all of them as lost, this node was on the side with the quorum.
      */
     private final Set<NodeId> otherSide = new HashSet<>();
 
@@ -96,8 +96,8 @@ final class QuorumReturn {
     }
 
     /**
-     * Updates the nodes from this side of a partition whose return is awaited. Call before adopting the failure
-     * decisions.
+     * Updates the set of nodes that were on this node's side of a partition and are expected to come back online in the
+     * log. Call before adopting the failure decisions.
      */
     void updateOwnSide() {
         long now = context.nanos();
@@ -115,7 +115,8 @@ final class QuorumReturn {
             awaited.clear();
             otherSide.clear();
         } else if (isRejoining() || !context.isOnlineInLog(context.self())) {
-            // Await only the losses that were recorded before this node returned. Later losses are real news.
+            // Wait only for nodes whose loss was recorded in the log before this node returned. A loss that is recorded
+            // later is a new failure.
             context.liveness().in(NodeState.ONLINE).stream()
                     .filter(this::isUnreachableInLog)
                     .forEach(awaited::add);

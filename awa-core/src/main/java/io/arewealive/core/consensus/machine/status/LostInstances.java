@@ -32,8 +32,8 @@ final class LostInstances {
     static final Duration SHOWN = Duration.ofMinutes(10);
 
     /**
-     * How long before a departure its replacement may have joined. Instances that join within this time of each other
-     * are peers, and do not replace each other.
+     * An instance can count as a replacement if it joined at most this long before the departure. However, two
+     * instances that joined within this time of each other are peers, and neither replaces the other.
      */
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 

@@ -196,9 +196,9 @@ public final class StatusBuilder {
     }
 
     /**
-     * Returns the protocol version recorded in the log for a node that is not online. It is shown because an absent
-     * node holds back new formats, even if only other nodes have heard from it. An online node is about to report its
-     * version itself.
+     * Returns the protocol version recorded in the log for a node that is not online. The status shows this version
+     * because an absent node with an old version prevents the use of new formats, even if this node has never heard
+     * from it. Returns empty for an online node, which is about to report its version itself.
      */
     private Optional<Integer> recordedProtocol(NodeId id, NodeState state) {
         return state != NodeState.ONLINE && context.state().hasRecordedProtocol(id)
@@ -236,7 +236,11 @@ public final class StatusBuilder {
                 .orElse(sawMillis));
     }
 
-    /** Like {@link #since}, but prefers this node's own observation of a loss that the cluster could record only when it regained its quorum. */
+    /**
+     * Like {@link #since}, except for a loss that occurred while the cluster had no quorum. The cluster could record
+     * such a loss only after it regained its quorum, so this method returns the time at which this node observed the
+     * loss.
+     */
     private Instant sinceOfPeer(NodeId id, NodeState state, Optional<Peer> peer) {
         long sawMillis = peer.map(Peer::sinceMillis).orElse(startedMillis);
         Instant agreed = since(id, state, sawMillis);

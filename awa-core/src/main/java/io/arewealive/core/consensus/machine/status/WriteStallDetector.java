@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 public final class WriteStallDetector {
 
     /**
-     * The wait after which writes count as delayed. It equals the default lease, after which the recorded holders of
-     * leaderships may have stopped their work.
+     * Writes count as delayed after waiting this long. The value equals the default lease duration, because by then the
+     * recorded holders of leaderships may have lost their leases and stopped their work.
      */
     private static final Duration DELAY = Duration.ofSeconds(2);
 
