@@ -117,7 +117,7 @@ public final class AlertController {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
         } else if (!WriteFailures.isDelayed(status)) {
-            // Update the alerts only if writes are not delayed. During a delay, the status omits the problems of
+            // Do not update the alerts while writes are delayed. During a delay, the status omits the problems of
             // exclusive work, such as jobs and packages.
             storeOwnReports(records.get(), status, now);
             track(records.get(), status, now);

@@ -60,8 +60,8 @@ final class AlertStore {
     }
 
     /**
-     * Returns true if a write is pending. The method is synchronized so that, after a successful write, it returns
-     * false only when {@code onDone} has been called.
+     * Returns true if a write is pending. The method is synchronized so that it cannot return false between the success
+     * of a write and the call of {@code onDone}.
      */
     synchronized boolean isWriting() {
         return !writing.isEmpty();

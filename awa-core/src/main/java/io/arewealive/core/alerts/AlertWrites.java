@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 final class AlertWrites {
 
     /**
-     * For each stored position whose receiver no node has, the time since which it has been unused, by record key.
-     * Unused positions are deleted only after a delay, so that they survive a deployment that stops all instances
-     * first.
+     * The time since which each unused delivery position has been unused, by record key. A position is unused if no
+     * node has its receiver. Unused positions are deleted only after a delay, so that they survive a deployment that
+     * stops all instances first.
      */
     private Map<String, Long> unusedSinceNanos = new HashMap<>();
 

@@ -124,8 +124,8 @@ final class Deliveries {
     }
 
     /**
-     * Adds the open alerts from the stored log, as this node last saw them, to a summary. A summary replaces everything
-     * that the receiver knows, so even a summary of direct alerts must list the stored alerts too.
+     * If the notice is a summary, adds the open alerts from this node's copy of the alert log. A summary replaces
+     * everything that the receiver knows, so even a summary of direct alerts must list the stored alerts too.
      */
     private Notice withAllOpen(Notice notice, AlertReceiver receiver) {
         if (!(notice instanceof Notice.Summary summary) || receiver.events().isPresent()) {
@@ -155,9 +155,9 @@ final class Deliveries {
     }
 
     /**
-     * Returns the receiver's backlog and stored position. The result is empty if no position is stored, or if the
-     * position is ahead of the events in the snapshot, which can happen because the records may be newer than the
-     * snapshot.
+     * Returns the receiver's backlog and stored position. The result is empty if no position is stored. It is also
+     * empty if the position is ahead of the events in {@code snapshot}, which can happen because {@code records} may be
+     * newer than {@code snapshot}.
      */
     private static Optional<ReceiverState.Stored> stored(
             AlertReceiver receiver, NodeSnapshot snapshot, RecordSnapshot records, int rank) {

@@ -36,7 +36,9 @@ public final class ShownProblems {
                     .filter(each -> shown.add(identity(each)))
                     .forEach(problems::add);
         }
-        if (observed.quorum()) { // without a quorum, keep the consequences, because they explain its loss
+        // Mute the problems that result from other problems, but only with a quorum. Without a quorum, those problems
+        // explain why the quorum was lost.
+        if (observed.quorum()) {
             muteConsequences(problems);
         }
         if (problems.equals(observed.problems())) {

@@ -53,9 +53,9 @@ public final class JGroupsChannel implements Channel {
     private volatile boolean closed;
 
     /**
-     * Whether this node belonged to no cluster when the channel was opened. Only such a node contacts other nodes
-     * before it is in their view. Any other node may be a copy of a running node, which the membership protocol must
-     * get the chance to reject first.
+     * Whether this node belonged to no cluster when the channel was opened. Only such a new node contacts other nodes
+     * before it is in their view. A node that already belongs to a cluster may be a copy of a running node. It waits
+     * for the view, so that the membership protocol can reject it if it is a copy.
      */
     private volatile boolean isNewNode;
 
@@ -190,8 +190,8 @@ public final class JGroupsChannel implements Channel {
         Map<NodeId, PeerAddress> parsed = new HashMap<>();
         addresses.forEach((node, text) -> parsePeer(text).forEach(address -> parsed.put(node, address)));
         link.setMemberAddresses(parsed, suspendsView);
-        // If this node's row has a different address, send a greeting there. If this data directory is a copy, the
-        // original node answers at that address.
+        // If the node table lists a different address for this node, send a greeting to that address. If this node's
+        // data directory is a copy, the original node answers from there.
         link.routeTo(options.self()).ifPresent(original -> link.send(original, encode(true, Bytes.EMPTY)));
     }
 
@@ -286,8 +286,8 @@ public final class JGroupsChannel implements Channel {
             if (frame.clusterId().equals(NO_CLUSTER)
                     && hasCluster()
                     && addressBook.isSecondProcess(from, frame.from())) {
-                // Tell the second process about the cluster, but do not record its address, because it must not take
-                // the place of the member.
+                // The sender is a second process with the id of a view member. Send it a greeting with the cluster id,
+                // but do not record its address, which would replace the member's address.
                 link.send(from, encode(true, Bytes.EMPTY));
                 return;
             }
@@ -414,7 +414,8 @@ public final class JGroupsChannel implements Channel {
             if (isNewNode) {
                 NodeAddress.of(address).ifPresent(addressBook::discovered);
             }
-            // The node may have asked for the cluster id before its address was known.
+            // Greet a non-member that has already sent frames. It may have asked for the cluster id before this node
+            // knew its physical address and could reply.
             boolean mayHaveAsked = hasCluster() && addressBook.isUnknown(address);
             boolean mayAdmit = !hasCluster() && link.isConnected(address);
             if (mayHaveAsked || mayAdmit) {
@@ -425,7 +426,8 @@ public final class JGroupsChannel implements Channel {
         @Override
         public void discoveryRequested(Address caller) {
             if (!hasCluster()) {
-                // The greeting asks for the cluster id, long before there is a common view.
+                // Send a greeting to ask the caller for its cluster id. The answer arrives long before the two nodes
+                // share a view.
                 link.send(caller, encode(true, Bytes.EMPTY));
             }
         }

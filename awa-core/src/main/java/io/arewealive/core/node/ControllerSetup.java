@@ -81,8 +81,8 @@ final class ControllerSetup {
                 env.calls().startup(),
                 new LeaseTimes(config),
                 env.cpuLimit());
-        // The alerts are closed after the controllers, so that they can report a failed stop, and before the node
-        // leaves the cluster.
+        // The close sequence runs in reverse order, so the alerts are closed after the controllers and can report a
+        // controller that fails to stop. The alerts are closed before the node leaves the cluster.
         var alertFile = env.closeSequence().add(new DataDirectoryAlertFile(threads, data));
         this.alerts = env.closeSequence()
                 .add(new NodeAlerts(threads, config, context, statusAssembler::forAlerts, alertFile));
@@ -180,8 +180,8 @@ final class ControllerSetup {
                         () -> snapshots.latest().status(), // only the list of nodes is used
                         (to, message) -> channel.send(to, MessageCodec.encode(message))));
         env.receiver().setRequestListener((from, sender, message) -> {
-            // With a discovery database, also check the node table: an instance that uses a copy of the database has
-            // the same cluster id.
+            // With a discovery database, the sender must also be in the node table. The cluster id is not enough,
+            // because an instance that uses a copy of the database has the same cluster id.
             boolean isMember = !running.hasDiscovery()
                     || snapshots.latest().table().nodes().stream()
                             .anyMatch(node -> node.id().equals(from));

@@ -32,9 +32,10 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
     record Opened(DataDirectory data, Optional<FileLog> log) {}
 
     /**
-     * Opens the data directory. An ephemeral node sets its default directory aside and starts empty if the directory
-     * belongs to a different cluster than the database, or if its log was continued with another database. For all
-     * other nodes, the state machine detects these cases and keeps the node out of the cluster.
+     * Opens the data directory. An ephemeral node that uses its default directory moves that directory aside and starts
+     * empty in two cases: the directory and the database belong to different clusters, or the directory's log has since
+     * been used with another database. For all other nodes, the state machine detects these cases and keeps the node
+     * out of the cluster.
      */
     Opened open(Optional<DatabaseCheck> database) {
         Optional<DefaultDirectory> replaceable = DefaultDirectory.of(config)

@@ -104,8 +104,9 @@ record MachineSetup(
     }
 
     /**
-     * Returns the discovery timeout under the given cluster-wide settings. If there are no such settings, this node may
-     * be using {@linkplain LeaseTimes its own lease}, so its own timeout applies if that is longer.
+     * Returns the discovery timeout under the given cluster-wide settings. If those settings are empty, this node may
+     * be using {@linkplain LeaseTimes its own lease}. The result is then the longer of the cluster's timeout and the
+     * timeout in this node's configuration.
      */
     private Duration discoveryTimeout(Map<String, String> settings) {
         Duration agreed =
@@ -125,7 +126,7 @@ record MachineSetup(
         }
         if (config.usesAnyPort()) {
             return new NodeSetup.FirstWait(
-                    Duration.ZERO, Duration.ZERO); // no existing cluster knows a port that was just chosen
+                    Duration.ZERO, Duration.ZERO); // do not wait: no existing cluster knows a newly chosen port
         }
         return new NodeSetup.FirstWait(timing().firstConnection(), timing().firstMessage());
     }

@@ -162,6 +162,6 @@ final class NodeAlerts implements AutoCloseable {
         isClosed = true;
         wakeUps.release();
         Threads.join(thread, CLOSE_TIMEOUT);
-        thread.interrupt(); // a thread that keeps failing would otherwise be restarted
+        thread.interrupt(); // stops the automatic restarts of a thread that keeps failing
     }
 }

@@ -201,7 +201,9 @@ final class NodeAssembly {
                 active.alerts()::add);
         watchSharedSettings(running);
         active.alerts().start();
-        env.closeSequence().add(controllers.failover()::finishWork); // while runs can still use the whole node
+        // Wait for running jobs and leader tasks early in the shutdown, while they can still use all of the node's
+        // components.
+        env.closeSequence().add(controllers.failover()::finishWork);
         env.closeSequence().add(running::measureClockLag);
         env.closeSequence().add(data::announceClose);
         env.closeSequence().add(env.lifecycle()::stopping); // closed first

@@ -260,7 +260,7 @@ final class NodeRuntime {
      */
     void loopFailed(Throwable failure) {
         env.lifecycle().failed();
-        env.calls().close(); // before the mailbox, whose rejections would count as overload
+        env.calls().close(); // close before the mailbox, or calls that the mailbox rejects would count as overload
         env.mailbox().close();
         snapshots.publish(FallbackStatus.failed(snapshots.latest(), failure));
         opened.channel().close();

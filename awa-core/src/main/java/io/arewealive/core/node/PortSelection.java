@@ -54,9 +54,9 @@ record PortSelection(AwaConfig config, Optional<Path> dataDirectory) {
     }
 
     /**
-     * Returns the ports on which the other nodes of a bootstrap list expect this node. If all listed addresses have the
-     * same port, that port is used without a host check, because a DNS name for all instances may not include this node
-     * yet.
+     * Returns the ports on which the other nodes of a bootstrap list expect this node to listen. These are the ports of
+     * the listed addresses that refer to this host. If all listed addresses have the same port, that port is returned
+     * without comparing hosts, because a DNS name for all instances may not resolve to this node yet.
      */
     private Stream<Integer> listedPorts() {
         List<HostPort> listed = config.start().bootstrapsTogether() && !config.usesAnyPort()

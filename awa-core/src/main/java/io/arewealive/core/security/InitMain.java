@@ -19,8 +19,8 @@ public final class InitMain {
             List<String> report = run(arguments);
             report.forEach(System.out::println);
             if (System.out.checkError()) {
-                // Print the report to stderr, because a second run cannot reproduce it: --renew would advance the key
-                // rotation, and --name would be refused.
+                // Writing to stdout has failed, so print the report to stderr. The user cannot get the report by
+                // repeating the command: --renew would advance the key rotation, and --name would be refused.
                 report.forEach(System.err::println);
                 throw new InitException(
                         Reason.REFUSED,

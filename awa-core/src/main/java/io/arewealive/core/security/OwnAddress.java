@@ -127,7 +127,8 @@ public record OwnAddress(String text, String why) {
             for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean named = !host.equals(plain(address));
                 if (host.equalsIgnoreCase("localhost") && address.isLoopbackAddress()) {
-                    // Unlike this machine's host name, localhost means loopback everywhere.
+                    // Accept a loopback address for localhost, which means loopback on every machine. That is not true
+                    // of this machine's host name.
                     return Optional.of(plain(address));
                 }
                 if (NetworkInterface.getByInetAddress(address) != null && !(named && address.isLoopbackAddress())) {

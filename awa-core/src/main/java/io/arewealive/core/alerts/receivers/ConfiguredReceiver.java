@@ -64,8 +64,9 @@ public final class ConfiguredReceiver {
     }
 
     /**
-     * Returns the id under which a mail recipient's delivery position is stored. The first recipient uses the plain
-     * receiver name, so that it continues from the position that earlier versions store for all recipients.
+     * Returns the id under which a mail recipient's delivery position is stored. The first recipient's id is the plain
+     * receiver name. Earlier versions store one position for all recipients under that name, so the first recipient
+     * continues from that position.
      */
     private String idOf(String recipient) {
         return destinations.isEmpty() ? name() : name() + "." + UUID.nameUUIDFromBytes(recipient.getBytes(UTF_8));

@@ -18,8 +18,9 @@ import java.util.function.UnaryOperator;
 final class HttpSender {
 
     /**
-     * The default request timeout. It is almost as long as the delay after which the next node would send, because a
-     * slow server may have received the message even though the request times out.
+     * The default request timeout. The timeout is long because a slow server may have received the message even though
+     * the request times out. It is slightly shorter than the delay after which the next node takes over and sends the
+     * message.
      */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(12);
 

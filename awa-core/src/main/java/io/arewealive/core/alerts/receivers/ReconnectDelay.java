@@ -5,9 +5,9 @@ import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 
 /**
- * Delays a "no quorum" alert when a receiver becomes reachable again. In that case this node has probably lost its own
- * network, and is about to rejoin a cluster that never lost its quorum. The alert is dropped if the node does rejoin.
- * Thread-safe.
+ * Delays a "no quorum" alert if the receiver was unreachable and has just become reachable again. In that case, this
+ * node has probably had a network outage of its own, and is about to rejoin a cluster that never lost its quorum. The
+ * alert is dropped if the node does rejoin. Thread-safe.
  */
 final class ReconnectDelay implements ReceiverChannel {
 

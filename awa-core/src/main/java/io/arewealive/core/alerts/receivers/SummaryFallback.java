@@ -3,7 +3,10 @@ package io.arewealive.core.alerts.receivers;
 import io.arewealive.core.alerts.rules.SendResult;
 import java.util.function.Function;
 
-/** Repeats a rejected summary without the texts of its alerts, because the summary may quote a text that the receiver rejected before. */
+/**
+ * Resends a rejected summary without the texts of its alerts. The receiver may have rejected one of those texts before,
+ * and would then also reject a summary that quotes it.
+ */
 final class SummaryFallback {
 
     private SummaryFallback() {}

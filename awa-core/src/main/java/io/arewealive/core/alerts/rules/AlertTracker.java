@@ -65,9 +65,10 @@ public final class AlertTracker {
     }
 
     /**
-     * Records that this node currently cannot observe the cluster's problems. Hold timers keep running. When
-     * observations resume, no alert with a hold time is raised and no alert is cleared until the problems have been
-     * observed for a while again.
+     * Records that this node currently cannot observe the cluster's problems. Hold timers keep running.
+     *
+     * <p>When observations resume, the tracker first observes the problems for a while. During that time it clears no
+     * alerts, and raises only alerts that have no hold time.
      */
     public void cannotTell() {
         observesSinceNanos = OptionalLong.empty();
@@ -121,8 +122,8 @@ public final class AlertTracker {
     }
 
     /**
-     * Returns true if this node resumed observing too recently to raise an alert that has a hold time. A node that has
-     * just regained the quorum still sees problems that are about to disappear.
+     * Returns true if the report's alert has a hold time, and this node has resumed observing too recently to raise the
+     * alert. A node that has just regained the quorum still sees problems that are about to disappear.
      */
     private boolean isTooEarlyToJudge(Report report, ObservedProblems now) {
         boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;

@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tracks the direct alerts, which a node sends by itself when it cannot store alerts because it has no quorum or writes
- * are stalled. Any other problem in that state is a cause or a consequence of it, so there is a single alert, which
- * names the cause. Not thread-safe.
+ * Tracks the direct alerts. A node sends a direct alert straight to its receivers when it cannot store alerts, either
+ * because it has no quorum or because writes are stalled. Any other problem at that time is a cause or a consequence of
+ * this failure. There is therefore a single alert, which names the cause. Not thread-safe.
  */
 public final class DirectAlerts {
     private static final int MAX_CAUSES = 2;
@@ -82,8 +82,8 @@ public final class DirectAlerts {
      * @param sendersBefore the online nodes that have that receiver and rank before this node
      */
     public DirectDelivery.Input inputFor(List<NodeId> sendersBefore, boolean hasQuorum) {
-        // Defer only to nodes that observed the latest alert, because a node that has joined since then does not know
-        // about it.
+        // Leave the sending to another node only if that node observed the latest alert. A node that joined later does
+        // not know about the alert.
         boolean isFirst = sendersBefore.stream().noneMatch(observers::contains);
         return new DirectDelivery.Input(
                 log, isFirst, hasQuorum ? new HashSet<>(lastEvents.keySet()) : Set.of(), new HashSet<>(falseAlarms));
@@ -166,8 +166,8 @@ public final class DirectAlerts {
     }
 
     /**
-     * Treats delayed writes as a critical stall, so that a quorum-loss alert stays open if the quorum returns but no
-     * write completes.
+     * Raises the severity of a {@code WRITES_STALLED} problem to critical, even if writes are only delayed. This keeps
+     * a quorum-loss alert open if the quorum returns but no write completes.
      */
     private static Problem delayAsStall(Problem problem) {
         return problem.code() == ProblemCode.WRITES_STALLED

@@ -21,7 +21,8 @@ public final class DirectDelivery {
     private AlertBacklog backlog;
     private Set<String> inDoubt = Set.of();
     /**
-     * The number of the last transition that this node does not send, for example because it was left to another node.
+     * This node does not send the transitions up to and including this number, for example because it left them to
+     * another node.
      */
     private long skipped;
 

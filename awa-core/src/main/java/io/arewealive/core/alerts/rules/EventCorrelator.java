@@ -27,9 +27,11 @@ public record EventCorrelator(List<Event> events) {
     }
 
     /**
-     * Returns true if the subject's latest own event, not counting alert events, reports a failure at least as severe
-     * as this problem. That remains true after the alert was muted, so the failure needs no further confirmation when
-     * the maintenance is over.
+     * Returns true if the latest event about the problem's subject reports a failure that is at least as severe as the
+     * problem. Alert events are not counted.
+     *
+     * <p>The result stays true while maintenance mutes the alert. When the maintenance is over, the failure therefore
+     * needs no further confirmation.
      */
     public boolean hasUnresolvedFailure(Report report) {
         return eventsAbout(report).stream()
@@ -76,8 +78,8 @@ public record EventCorrelator(List<Event> events) {
     }
 
     /**
-     * Returns the subject's own event that has already reported the recovery. The result is empty for an alert that
-     * only the generic alert event reported, because the generic event must then also report that it is cleared.
+     * Returns the subject's own event that has already reported the recovery. The result is empty if only a generic
+     * alert event reported the failure, because a generic alert event must then report the recovery too.
      */
     private Optional<Event> recoveryEvent(Alert alert) {
         boolean isRaisedSpecifically = false;

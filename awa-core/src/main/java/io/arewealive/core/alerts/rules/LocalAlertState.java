@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * The alert state that a node with receivers saves in its data directory for its next startup.
  *
- * @param isRunning false after a clean shutdown, unless an earlier crash has not been examined yet
- * @param sent the direct alert that was sent but whose recovery message was not
+ * @param isRunning true if the next startup must assume a crash. A clean shutdown saves false, unless an earlier crash
+ *     has not been examined yet
+ * @param sent the direct alert that was sent and still needs a recovery message
  * @param sentTo the ids of the receivers that have received that alert
  * @param awaitingSummary the ids of the receivers for which messages were skipped
  */

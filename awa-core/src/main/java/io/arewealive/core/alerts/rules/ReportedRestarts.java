@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hides automatic restarts from alerting once an alert has reported them. The status shows a restart for minutes, so
- * that polling monitoring systems notice it. Hiding it lets the alert be resolved promptly, so that the next crash
- * raises a new alert.
+ * Hides an automatic restart from alerting once an alert has reported that restart. The status keeps showing a restart
+ * for minutes, so that polling monitoring systems notice it. The alert must not stay open that long: it has to be
+ * resolved promptly, so that the next crash raises a new alert.
  */
 public final class ReportedRestarts {
 

@@ -10,8 +10,9 @@ public final class SendPace {
     private static final long MAX_AT_ONCE = 10;
 
     /**
-     * The time to refill one token. It is shorter than the standby delay in {@link Delivery}, because otherwise the
-     * next node would take over and continue sending with its own tokens.
+     * The time to refill one token. It must be shorter than the time that the next node waits before it takes over (see
+     * {@link Delivery}). Otherwise, that node would continue sending with its own tokens while this node waits for a
+     * token.
      */
     private static final long REFILL_NANOS = Duration.ofSeconds(12).toNanos();
 

@@ -58,8 +58,8 @@ public record Action(
     }
 
     /**
-     * Returns true if the target is down because of a failure, and not by plan. That is the case if this action is an
-     * automatic restart, or if an earlier attempt failed to start the target.
+     * Returns true if the target is down because of a failure instead of a planned operation. That is the case if this
+     * action is an automatic restart, or if an earlier attempt failed to start the target.
      */
     public boolean followsFailure() {
         return options.isRepair() || (progress.attempt() > 1 && order.type().expectsRunning());
@@ -119,8 +119,9 @@ public record Action(
     }
 
     /**
-     * Returns a waiting copy of this action with the attempt count reset. The copy keeps the last failure reason and,
-     * for a promote that has started, the node assignment, so that both remain recognizable.
+     * Returns a waiting copy of this action with the attempt count reset. The copy keeps the last failure reason. If
+     * this is a promote action that has started, the copy also keeps the node assignment, so that
+     * {@link #mayHavePromoted} remains true.
      */
     public Action retried(Instant now) {
         Optional<Assignment> last = mayHavePromoted() ? progress.assignment() : Optional.empty();

@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
 
     /**
-     * How long to wait after a stop command for the target to stop answering with errors. The errors may come from a
-     * daemon that is still draining and would block the next start. The wait is limited because they may also come from
-     * a proxy, which never stops answering.
+     * How long to wait after a stop command while the target still answers with errors. The errors may come from a
+     * daemon that is still draining, and that daemon would block the next start. They may also come from a proxy that
+     * never stops answering, which is why the wait has a limit.
      */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -46,8 +46,9 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
     }
 
     /**
-     * Returns the first step for a retry of a failed action. A retried start restores the role even if the service is
-     * already running, because the failed attempt may have started a demoted master without demoting it again.
+     * Returns the first step for a retry of a failed action. A retried start calls {@link #restoreRole} even if the
+     * service is already running. The failed attempt may have started a former master without running the demote
+     * command afterward.
      */
     public Step ofRetry(ActionOrder order) {
         return order.type() == ActionType.START && target.level() == Level.SERVICES
@@ -133,8 +134,10 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
      * Runs a stop or remove command, and waits until the target has stopped. The command runs even if the target is not
      * serving, because the target may be hung.
      *
-     * @param excuses selects the probe results for which a failure of the command is ignored, provided that the target
-     *     was not serving before the command either
+     * <p>If the command fails, the failure is ignored under two conditions: the target was not serving before the
+     * command, and {@code excuses} accepts the result of a probe after the command.
+     *
+     * @param excuses tests whether a probe result allows a failure of the command to be ignored
      */
     private Step stop(ActionType command, Predicate<Observation> excuses, Step next) {
         return new Step.Observe((before, began) -> new Step.Run(command, (failure, nanos) -> {

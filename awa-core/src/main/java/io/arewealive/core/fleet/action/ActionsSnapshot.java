@@ -76,7 +76,8 @@ public record ActionsSnapshot(
                             .assignment()
                             .filter(turn -> !isLost(turn, self))
                             .isEmpty()) {
-                // Always handle this node's own lost actions, because other nodes do not notice a quick restart.
+                // Always handle a lost action that was assigned to this node. If this node has restarted quickly, the
+                // other nodes do not notice that the action is lost.
                 boolean wasOwn =
                         action.progress().assignment().map(Assignment::node).equals(Optional.of(self.node()));
                 if (wasOwn || ifDecidedHere(action, self).isPresent()) {
@@ -133,9 +134,10 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns true if the action must be refused because it is assigned to this node, but its command has to run on
-     * another host. An action with a start condition is not refused, and waits for a node on the right host instead.
-     * The assigned node does the refusing, because that node is certain to know this rule.
+     * Returns true if this node must refuse the action: the action is assigned to this node, but its command has to run
+     * on another host. An action with a start condition is not refused; it waits for a node on the right host.
+     *
+     * <p>Unlike other refusals, this one is made by the assigned node, because another node might not know this rule.
      */
     private boolean isMisplaced(Action action, Assignment self) {
         return action.when().isEmpty()
@@ -191,7 +193,7 @@ public record ActionsSnapshot(
                 .findFirst();
     }
 
-    /** Returns an operator-requested action that is blocked only by the given repair action. */
+    /** Returns an operator-requested action that is waiting only for the given repair action to finish. */
     public Optional<Action> requestBehind(Action repair) {
         return actions.values().stream()
                 .filter(action ->
@@ -214,15 +216,16 @@ public record ActionsSnapshot(
                 && action.when().isEmpty()
                 && delay(action).isEmpty()
                 && assignee(action).isEmpty()) {
-            // Fail the demote instead of waiting: the master's host may be lost, so an operator must decide.
+            // No online node can run the demote, so fail it instead of waiting. The master's host may be lost, and an
+            // operator must decide how to continue.
             return Optional.of("no node that is online has " + setting(order));
         }
         return Optional.empty();
     }
 
     /**
-     * Returns the action if this node is responsible for updating it while no node is running it. Rendezvous hashing
-     * picks the responsible node among the online nodes.
+     * Returns the action if this node is responsible for updating it; otherwise empty. This applies to actions that no
+     * node is running. Rendezvous hashing picks the responsible node among the online nodes.
      */
     private Optional<Action> ifDecidedHere(Action action, Assignment self) {
         return nodes.stream()

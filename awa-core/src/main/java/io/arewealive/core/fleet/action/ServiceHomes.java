@@ -31,8 +31,8 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
     }
 
     /**
-     * Returns an action type that every node would refuse to run on the service, because the service's host does not
-     * match any node and never has.
+     * Returns an action type that no node may run on the service, because no node is on the service's host and no node
+     * has ever been there. Returns empty if there is no such action type.
      */
     public Optional<ActionType> findRefusedEverywhere(String key) {
         ServiceRecord record = states.get(key);
@@ -55,8 +55,10 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
     }
 
     /**
-     * Returns true if the node is on the target's host. If that host has never matched any node, the command settings
-     * decide: when the command is configured on only one host, that host is assumed to be the target's host.
+     * Returns true if the node is on the target's host.
+     *
+     * <p>The target's configured host may never have matched any node. In that case, if the command is configured on
+     * only one host, that host is assumed to be the target's host.
      */
     public boolean isHome(NodeId id, ActionOrder order) {
         ServiceRecord record = states.get(order.key());
@@ -77,8 +79,8 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
         if (!isLoopback && able.stream().map(NodeStatus::host).distinct().count() > 1) {
             return false;
         }
-        // If several hosts define the service with a loopback address, choose the host that probes it when all nodes
-        // are online.
+        // Several hosts may define the service with a loopback address. In that case, choose the host that would probe
+        // the service if all nodes were online.
         Optional<String> home = able.stream()
                 .max(Comparator.comparing(node -> RendezvousHash.of(order.key(), node.id())))
                 .map(NodeStatus::host);

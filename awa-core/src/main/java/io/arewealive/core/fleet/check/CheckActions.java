@@ -38,8 +38,8 @@ final class CheckActions {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * A no-op write, used because an event can only be published together with a write. It requires the absence of a
-     * check name that cannot exist.
+     * A write that changes nothing. It is needed because an event can only be published together with a write. The
+     * write only asserts that no check has the name {@code -/-}, which is always true.
      */
     private static final KvWrite NO_CHANGE = new KvWrite.RequireRevision(ServiceRecords.CHECKS.key("-/-"), 0);
 

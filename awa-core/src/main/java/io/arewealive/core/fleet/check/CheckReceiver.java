@@ -118,8 +118,9 @@ final class CheckReceiver {
     }
 
     /**
-     * Passes results on to the origin of the run if another node has included them in its response. Nodes include
-     * results only when this forwarding node is itself the origin.
+     * Sends the results in another node's response, if it contains any, to the origin of the run. A node puts results
+     * in its response only if the request came directly from the origin, so in that case this node is itself the
+     * origin.
      */
     private void forwardResults(CheckBatch batch, Answer answer) {
         if (answer instanceof Answer.Given given
@@ -237,7 +238,8 @@ final class CheckReceiver {
             result.complete(sameResult(batch, CheckState.FAILED, "refused: the run expired at " + batch.expires()));
             return;
         }
-        if (!batch.isFor(node.get())) { // refuse, because a signature covers only the nodes named in the request
+        // Refuse a request that does not list this node. An operator's signature is valid only for the listed nodes.
+        if (!batch.isFor(node.get())) {
             refused.incrementAndGet();
             result.complete(sameResult(batch, CheckState.FAILED, "refused: the run is for other nodes"));
             return;

@@ -151,9 +151,11 @@ public final class ActionExecutor {
     }
 
     /**
-     * Claims an action by writing that this node runs it. For a role change, the write fails if another role change in
-     * the group has been added, started or completed since the snapshot. This prevents two promotes from both starting
-     * when each would be allowed on its own.
+     * Claims an action by recording this node as the node that runs it.
+     *
+     * <p>The claim of a promote or demote action fails if another role change in the same group has been added, started
+     * or completed since the snapshot. Otherwise, two promote actions that are each allowed on their own could both
+     * start.
      */
     private void claim(RecordSnapshot all, ActionsSnapshot actions, Action started) {
         List<KvWrite> writes = new ArrayList<>();
@@ -250,8 +252,8 @@ public final class ActionExecutor {
         }
         StepRunner.Commands commands = type -> {
             if (action.options().isRepair() && !isStillStored(action)) {
-                // Abort the repair: the cluster no longer waits for it, so other actions may have been requested in the
-                // meantime.
+                // Abort the repair, because its action is no longer stored. The cluster has stopped waiting for the
+                // repair, and other actions may have been requested in the meantime.
                 throw new IllegalStateException("its node has lost contact with the cluster");
             }
             ServiceAction command = definition.actions().get(type.word());
@@ -332,8 +334,8 @@ public final class ActionExecutor {
             // Clear the restart history, or its warning would reappear when the service is started again.
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
         }
-        // Delete the action last. A snapshot may contain only the first part of a transaction, and must show either the
-        // action or the new role.
+        // Delete the action last, because a snapshot may contain only the first part of a transaction. This order
+        // ensures that a snapshot without the action already has the service's new role.
         writes.add(ActionRecords.ACTIONS.deleteAt(revision(records, action), ActionRecords.name(action.id())));
         submit(action.id(), writes, notices);
     }

@@ -71,8 +71,8 @@ final class WorkerDelivery implements LeaderTask {
     }
 
     /**
-     * Returns the progress that the previous leader has stored. First waits until this node's copy of the store
-     * contains this node's lease, because the copy is then certain to contain that progress too.
+     * Returns the progress that the previous leader has stored. First waits until this node's lease appears in the
+     * local copy of the store. From then on, the local copy is certain to contain the previous leader's progress too.
      */
     private WorkerProgress begin(long token) throws InterruptedException {
         RecordSnapshot records = context.records().snapshot();

@@ -85,9 +85,9 @@ final class ObsoleteRecords {
     }
 
     /**
-     * Returns true if a service's desired state must be kept although no node knows the service. Without the desired
-     * state, a service that reappears with a replacement server would revert to the role in its settings, or be
-     * restarted against an operator's request.
+     * Returns true if a service's desired state must be kept although no node knows the service. The service may
+     * reappear when a replacement server joins. Without the desired state, the service would then revert to the role in
+     * its settings, or be restarted although an operator has stopped it.
      */
     private static boolean outlastsNodes(String key, FleetView view) {
         DesiredServiceState desired = view.records().desiredState(key);
@@ -98,10 +98,13 @@ final class ObsoleteRecords {
     }
 
     /**
-     * Returns true if the record of a master must be kept although no node knows the service. A master keeps running
-     * while its AWA server is replaced, and its record must prevent other services from being promoted. If the master
-     * role comes only from the settings, the record is not needed when no service could be promoted, or when the
-     * settings now name another master.
+     * Returns true if the record of a master service must be kept although no node knows the service. A master keeps
+     * running while its AWA server is being replaced. During that time, its record prevents other services from being
+     * promoted.
+     *
+     * <p>The record is always kept if an action has assigned the master role. If the role comes only from the settings,
+     * the record is not needed in two cases: no other service could be promoted, or the settings now name another
+     * master.
      */
     private static boolean isNeededAsMaster(String key, Set<String> known, FleetView view) {
         RegistrySnapshot records = view.records();

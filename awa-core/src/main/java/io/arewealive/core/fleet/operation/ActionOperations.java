@@ -63,7 +63,9 @@ public record ActionOperations(OperationContext context) {
             }
             MasterRules rules =
                     RegistrySnapshot.of(records).actionsSnapshot(status, now).masterRules();
-            requests.stream() // race-free: if another switch is added meanwhile, the write of the last id fails
+            // This check is race-free: if another master switch is queued concurrently, the conditional write of
+            // LAST_ID below fails.
+            requests.stream()
                     .map(ActionRequest::order)
                     .filter(order -> order.type() == ActionType.PROMOTE
                             && order.counterpart().isPresent())
@@ -85,8 +87,8 @@ public record ActionOperations(OperationContext context) {
             added.forEach(
                     action -> writes.add(ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(action.id()), action)));
             writes.addAll(replaced(added, queued));
-            // Write the last id after the actions. A snapshot may contain only the first part of a transaction, and a
-            // snapshot with the new id must also contain the new actions.
+            // Write LAST_ID after the actions, because a snapshot may contain only the first part of a transaction.
+            // This order ensures that a snapshot with the new id also contains the new actions.
             writes.add(ActionRecords.LAST_ID.writeAt(
                     records.revision(ActionRecords.LAST_ID, ""), "", lastId + added.size()));
             return new Computed<>(
@@ -102,8 +104,8 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the initial progress of a new action. An action that repeats a failed action starts as a retry of the
-     * failed action.
+     * Returns the initial progress of a new action. If the queue has a failed action with the same {@link ActionOrder},
+     * the new action starts as a retry of that action.
      */
     private static ActionProgress initialProgress(ActionRequest request, Collection<Action> queued, Instant now) {
         return queued.stream()
@@ -132,8 +134,8 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the writes that delete the failed actions that the new actions repeat. A failed action is kept if other
-     * actions wait for it.
+     * Returns the writes that delete the failed actions that are replaced by new actions. A new action replaces a
+     * failed action with the same {@link ActionOrder}. A failed action is kept if other actions wait for it.
      */
     private static List<KvWrite> replaced(List<Action> added, SortedMap<Long, StoredRecord<Action>> queued) {
         List<KvWrite> writes = new ArrayList<>();

@@ -142,9 +142,9 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     /**
-     * Rejects a rolling restart if the master is serving and the group has promotable slaves, none of which can take
-     * over. Such a group expects to have a master throughout the restart. Also, if the master lost its data in the
-     * restart, the slaves would replicate that loss.
+     * Rejects a rolling restart for which no successor of the master was found. The restart is rejected only if the
+     * master is serving and at least one slave has a promote command. Such a group is expected to have a master
+     * throughout the restart. Also, if the master lost its data in the restart, the slaves would replicate that loss.
      */
     private void requireNoSuccessorExpected(ServiceStatus master, List<ServiceStatus> slaves) {
         List<String> promotable = slaves.stream()
@@ -194,8 +194,8 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     /**
-     * Appends the demote and promote actions of a master switch. The demote is added even if no node can run it. It
-     * then fails, and an operator must confirm that the master was demoted in another way.
+     * Appends the demote and promote actions of a master switch. The demote action is added even if no node can run it.
+     * In that case the action fails, and an operator must confirm that the master was demoted in another way.
      */
     private static void addSwitch(ServiceStatus master, ServiceStatus slave, List<ActionRequest> steps) {
         steps.add(new ActionRequest(

@@ -222,8 +222,8 @@ public record ServiceOperations(OperationContext context) {
                         .flatMap(record -> ServiceEvents.removed(key, record))
                         .ifPresent(events::add);
             }
-            // Keep the desired state if any node has commands for the service. Commands come only from a node's
-            // settings, so such a service continues to exist.
+            // Keep the desired state if any node has commands for the service. Commands can be configured only in a
+            // node's settings, so the service is also defined there and still exists after this deletion.
             boolean hasCommands = registry.allProbers().stream()
                     .anyMatch(prober ->
                             !prober.actions().getOrDefault(key, List.of()).isEmpty());

@@ -85,8 +85,8 @@ final class CertificateProbe implements ObservingProbe {
         private @Nullable SSLSession session;
 
         /**
-         * Returns true if the server asked for a client certificate. A server sends its supported signature algorithms
-         * only in that request, so their presence reveals it.
+         * Returns true if the server asked for a client certificate. The method tests whether the server has sent its
+         * supported signature algorithms, which a server sends only as part of that request.
          */
         boolean wasClientCertificateRequested() {
             return session instanceof ExtendedSSLSession begun

@@ -12,8 +12,9 @@ interface HostProbe extends ObservingProbe {
     Finding look(Instant now, Duration timeout) throws Exception;
 
     /**
-     * Converts the finding, and reports a wrong answer as an absent target. No server answers a host probe, so a file
-     * that lacks the expected text is treated like a process that is not running.
+     * Converts the result of {@link #look} to an {@link Observation}, and replaces the presence {@code ANSWERING} with
+     * {@code ABSENT}. A host probe contacts no server that could answer with an error. For example, a file that lacks
+     * the expected text is treated like a process that is not running.
      */
     @Override
     default Observation observe(Instant now, Duration timeout) throws Exception {

@@ -168,8 +168,8 @@ final class JdbcProbe implements ObservingProbe {
                 return Observation.HEALTHY;
             }
         }
-        // A failed fallback query does not justify a restart: a server that needs another default query is restarted
-        // only if it does not respond.
+        // If the probe was using a fallback query (any default query except the first), a query error does not justify
+        // a restart. Such a server is restarted only if it does not respond.
         boolean needsRestart = !isRejected
                 && first.equals(queries.get(0))
                 && (JdbcErrors.hasKnownClass(e) || !isValid(connection, seconds));

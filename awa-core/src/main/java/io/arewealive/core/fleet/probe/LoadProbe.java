@@ -152,9 +152,10 @@ final class LoadProbe implements HostProbe, ProbeContext.ContextAware {
         }
 
         /**
-         * Returns the median of the clock offsets. For an even count, returns the value between the two middle offsets
-         * that is closest to zero, so this node's own clock breaks the tie. Otherwise, one wrong clock in a three-node
-         * cluster would fail the check on the two correct nodes.
+         * Returns the median of the clock offsets. For an even count, the two middle offsets define a range, and the
+         * result is the value in that range that is closest to zero. In effect, this node's own clock breaks the tie.
+         * With the usual average, one wrong clock in a three-node cluster would fail the check on the two correct
+         * nodes.
          */
         static double median(List<Double> sorted) {
             return Math.min(Math.max(0, sorted.get((sorted.size() - 1) / 2)), sorted.get(sorted.size() / 2));

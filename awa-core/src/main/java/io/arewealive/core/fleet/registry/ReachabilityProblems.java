@@ -21,8 +21,8 @@ final class ReachabilityProblems {
     private static final int MAX_LISTED = 5;
 
     /**
-     * The extra time that a node gets to take back a service that it can reach again, after the service has become
-     * stable.
+     * The extra time before a node is reported as unable to reach a service, counted from when the service's state
+     * becomes stable. It lets a node that can reach the service again resume monitoring it.
      */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
@@ -30,7 +30,8 @@ final class ReachabilityProblems {
 
     /**
      * Returns the time from which a node that cannot reach this service is reported as having a network problem. Before
-     * that time, a recent outage of the service explains why the node handed the service over.
+     * that time, the node may have handed the service over to another node only because the service itself was recently
+     * down.
      */
     static Instant shownFrom(ServiceRecord record) {
         return record.steadyFrom().plus(MARGIN);

@@ -96,8 +96,10 @@ public final class ServiceProblems {
     }
 
     /**
-     * Returns the state by which to rate a problem. If the target is shown as starting without a known cause, the start
-     * is a retry or a repair. The probed failure is then returned, so that the start does not hide it.
+     * Returns the state that determines whether a target has a problem, and how severe it is. This is normally the
+     * displayed state. If the target is displayed as starting and has no known cause, a retry or a repair is in
+     * progress. In that case, the method returns the failure that the probe found, so that the "starting" state does
+     * not hide the failure.
      */
     private static StateCode judged(StateCode shown, Optional<StateCode> probed, Optional<String> cause) {
         return shown == StateCode.STARTING && cause.isEmpty()
@@ -171,9 +173,9 @@ public final class ServiceProblems {
     }
 
     /**
-     * Returns true if the services with this kind and cluster are meant to form a group. They share a group only by
-     * chance if they have no cluster name, no promote command, and the default kind. The default kind is the probe
-     * type, or "service" for a service added in Java.
+     * Returns true if the services with this kind and cluster are meant to form a group. Returns false if they are
+     * grouped only by chance, which means that they have no cluster name, no promote command, and the default kind. The
+     * default kind is the probe type, or "service" for a service added in Java.
      */
     private static boolean isIntended(String kind, String cluster, List<ServiceStatus> services) {
         boolean isDefaultKind = kind.equals("service") || Probes.KINDS.contains(kind);

@@ -341,8 +341,8 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns a placeholder cause for a failure that is stored as suppressed, although its known cause no longer
-     * applies. The failure stays muted until the monitoring node updates the record.
+     * Returns a placeholder cause if the record is still marked as suppressed, although the known cause of its failure
+     * no longer applies. The placeholder keeps the failure muted until the monitoring node updates the record.
      */
     private static Optional<String> remainingCause(
             String key, ServiceRecord record, RegistrySnapshot page, ClusterStatus status, Instant now) {
@@ -354,9 +354,9 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns the time since which the state has been unknown. For a check, that is when its node went offline. For
-     * other resources, or without a quorum, it is when the last node went offline. The result is never earlier than the
-     * stored state.
+     * Returns the time since which the state has been unknown. For a check, that is when the check's node went offline.
+     * For other resources, and for checks while there is no quorum, it is the most recent time at which any node went
+     * offline. The result is never earlier than the start of the stored state.
      */
     private static Instant unknownSince(String key, ServiceRecord record, ClusterStatus status) {
         boolean isOfOneNode = status.quorum() && Level.of(key) == Level.CHECKS;

@@ -116,8 +116,8 @@ final class UnreliableStates {
     }
 
     /**
-     * Returns a problem for each service that several hosts define with a probe of the local host. Each host then has
-     * its own copy of the program, but only one node probes the service.
+     * Returns a problem for each service that is defined on several hosts with a probe that examines the local host.
+     * Each of those hosts runs its own copy of the program, but only one node probes the service.
      */
     static List<Problem> localToSeveral(
             Map<String, ServiceRecord> records, Collection<Prober> available, List<NodeStatus> nodes) {

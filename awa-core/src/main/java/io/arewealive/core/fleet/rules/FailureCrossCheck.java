@@ -56,8 +56,9 @@ final class FailureCrossCheck {
     }
 
     /**
-     * Hands the service over to another node and returns true, if the service was running but cannot be reached now.
-     * There is no handover if another monitoring node has already failed to reach the service.
+     * Hands the service over to another node if the service was running but this node now cannot reach it. Returns true
+     * if the service was handed over. There is no handover if another monitoring node has already failed to reach the
+     * service.
      */
     boolean isHandedOver(Observation found, FleetView view) {
         if (!hasNoConnection(found)) {

@@ -35,8 +35,9 @@ public record RepairRules(FleetView view) {
     }
 
     /**
-     * Returns the reason why an already queued automatic restart must not start. The rules are checked again here,
-     * because the write that queued the restart could not be made conditional on all of them.
+     * Returns the reason why an already queued automatic restart must not start. The rules were checked when the
+     * restart was queued, but that write could not be made conditional on all of them. They are therefore checked again
+     * here.
      */
     public Optional<String> forbidQueuedRestart(String key) {
         return maintenanceOfNode().or(() -> ofDesiredState(key));
@@ -73,7 +74,9 @@ public record RepairRules(FleetView view) {
         if (desired.stopped()) {
             return Optional.of("a stop was requested");
         }
-        if (desired.role().isPresent()) { // a restart would revert to the role in the service's own configuration
+        // After a restart, the service would have the role in its own configuration instead of the role that an action
+        // has assigned.
+        if (desired.role().isPresent()) {
             return Optional.of("an action has set its role");
         }
         ActionsSnapshot actions = view.actions();
@@ -91,8 +94,8 @@ public record RepairRules(FleetView view) {
     }
 
     /**
-     * Returns true if the service runs on this node's host. Having commands for the service counts as evidence only if
-     * the commands act on the local host.
+     * Returns true if the service runs on this node's host. The mere fact that this node has commands for the service
+     * counts as evidence only if those commands act on the local host.
      */
     boolean isAtHome(ServiceDefinition service) {
         String host = service.info().host();
@@ -106,8 +109,11 @@ public record RepairRules(FleetView view) {
     }
 
     /**
-     * Returns true if the node that reports the service's state has also found it failing. Also returns true if another
-     * node reports the service with a probe of its own local host, because that result says nothing about this host.
+     * Returns true if the service's stored state confirms the failure that this node has found. The stored state comes
+     * from the reporting node.
+     *
+     * <p>No confirmation is needed, and the result is true, if another node is the reporting node and the probe
+     * examines the local host. That node's result says nothing about this node's host.
      */
     boolean isAgreed(ServiceDefinition service, boolean isReporter) {
         return (!isReporter && service.handling().local().contains(Handling.PROBE))

@@ -109,8 +109,8 @@ final class ReplicationReports {
         Optional<ReplicationRecord> before = stored.flatMap(ServiceRecord::replication);
         Optional<ReplicationRecord> now = stateOf(record, before).map(state -> describe(state, before, view, nanos));
         current = now.orElse(null);
-        // Skip a replication-only update while the service is stopped or an action runs on it. Rewriting a record that
-        // still says "running" would look as if the service had started again.
+        // Do not write a change of only the replication state while the service is stopped or an action is running on
+        // it. The record may still say "running", and rewriting it would make the service appear to have started again.
         if (change.isEmpty()
                 && (now.equals(before)
                         || view.records().desiredState(key).stopped()

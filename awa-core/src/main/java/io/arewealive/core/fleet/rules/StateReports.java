@@ -133,9 +133,9 @@ final class StateReports {
     }
 
     /**
-     * Returns false during the grace period after a known cause has stopped applying, because the service may be about
-     * to recover from an action or from maintenance. The grace period is one probe interval plus 3 s, and at most 13 s
-     * for checks.
+     * Returns false during the grace period that begins when a known cause stops applying, and true otherwise. The
+     * grace period gives the service time to recover from an action or from maintenance. It lasts one probe interval
+     * plus 3 s, and at most 13 s for checks.
      */
     private boolean isCauseSettled(Optional<String> cause, long nanos) {
         if (cause.isPresent()) {
@@ -173,11 +173,11 @@ final class StateReports {
     }
 
     /**
-     * Updates the flap detection with the current state. A change from the state that the previous monitoring node
-     * stored also counts.
+     * Updates the flap detection with the current state. On the first call, the current state is compared with the
+     * state that the previous monitoring node stored.
      *
-     * @param isExplained whether the state has a known cause, or automatic restarts are already being reported; such a
-     *     change does not count
+     * @param isExplained whether the state has a known cause, or automatic restarts are already being reported; if
+     *     true, a state change does not count as flapping
      */
     private void detectFlapping(StateCode now, Optional<ServiceRecord> before, boolean isExplained, Instant at) {
         if (lastCode.isEmpty() && before.filter(ServiceRecord::flapping).isPresent()) {

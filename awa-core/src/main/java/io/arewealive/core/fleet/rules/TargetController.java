@@ -222,7 +222,7 @@ public final class TargetController {
         } else if (isReporter
                 && results.confirmed().isEmpty()
                 && view.available().stream().anyMatch(other -> other.cannotReach(key))) {
-            results.expectChange(); // skip the retries, because another node has already made them
+            results.expectChange(); // skip the retries, because the previous monitoring node has already retried
             decisions.add(new TargetDecision.ProbeSoon(this));
         }
         if (isReporter && replication.takeRequest(view)) {
@@ -259,8 +259,9 @@ public final class TargetController {
         Optional<String> ofNode = rules.ofThisNode(definition);
         boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && restartDelay.beginsQuery(nanos);
         Optional<String> local = ofNode.or(() -> restartDelay.reason(failingSinceNanos.orElse(nanos), nanos));
-        // Omit the "not restarted" note while an action is running, because the status shows that action. Also omit
-        // this node's own reasons if another node on the service's host may restart the service.
+        // Choose the note that tells operators why the service is not restarted. Show no note while an action is
+        // running, because the status shows that action. Omit reasons that apply only to this node if another node on
+        // the service's host may restart the service.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
                         .isEmpty();

@@ -72,7 +72,8 @@ public record Observation(
 
     /**
      * Converts the result of a user's probe or program. A degraded target counts as serving only if the output looks
-     * like a Nagios warning, because programs such as pgrep also exit with 1, but mean that nothing is running.
+     * like a Nagios warning. The exit code is not enough: a Nagios plugin exits with 1 for a warning, but programs such
+     * as pgrep exit with 1 when nothing is running.
      */
     public static Observation of(Finding finding) {
         boolean isWarning = finding.code() == StateCode.DEGRADED

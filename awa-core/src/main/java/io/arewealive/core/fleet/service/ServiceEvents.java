@@ -197,7 +197,8 @@ public record ServiceEvents(ServiceRecord record, Optional<ClusterEventDraft> no
 
     /**
      * Returns the severity of a state event. The event for the start of flapping is at least a warning, even if the
-     * service is running at the moment, because it stands in for all further failures.
+     * service is running at the moment. The reason is that further failures get no events of their own while the
+     * service is flapping.
      */
     private static Severity severity(CurrentState now) {
         Severity own = isStoppedMachine(now)

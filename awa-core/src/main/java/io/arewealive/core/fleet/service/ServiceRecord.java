@@ -111,8 +111,8 @@ public record ServiceRecord(
     }
 
     /**
-     * Returns the time from which the state counts as stable, because the latest change is no longer recent. The first
-     * recorded state does not count as a change.
+     * Returns the time from which the state counts as stable, which is {@link Flapping#WINDOW} after the latest state
+     * change. The first recorded state does not count as a change.
      */
     public Instant steadyFrom() {
         return previous.isEmpty() ? Instant.EPOCH : since.plus(Flapping.WINDOW);

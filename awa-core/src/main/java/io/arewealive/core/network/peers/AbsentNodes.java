@@ -100,8 +100,8 @@ final class AbsentNodes {
     }
 
     /**
-     * Forgets an address that was removed from the node table, unless a member was seen there. This happens when this
-     * node started with an outdated table.
+     * Forgets an address that was removed from the node table, unless a member was seen at that address. The table can
+     * contain addresses at which no member was seen if this node started with an outdated copy of the table.
      */
     synchronized void unconfigured(PhysicalAddress address) {
         if (!wasSeen(address)) {

@@ -30,8 +30,8 @@ public record NodeAddress(Address address, NodeId node, long incarnation) {
     }
 
     /**
-     * Returns a wildcard address that matches whichever process of the node is running. Other nodes ignore messages to
-     * this address.
+     * Returns a wildcard address that matches any incarnation of the given node. Other nodes ignore messages to this
+     * address.
      */
     static ExtendedUUID ofAnyStart(NodeId node) {
         UUID id = node.value();

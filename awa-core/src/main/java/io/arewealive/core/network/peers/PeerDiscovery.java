@@ -62,8 +62,8 @@ public final class PeerDiscovery extends Discovery {
     private static final int MAX_CONTACTS_PER_SEARCH = 16;
 
     /**
-     * The number of members that are asked for an unknown address. It is small because all members need the address at
-     * the same time, just after its node has joined.
+     * The number of members that are asked for an unknown address. The number is small because all members look up the
+     * address of a new node at the same time, just after that node has joined.
      */
     private static final int MEMBERS_ASKED_FOR_ADDRESS = 2;
 
@@ -174,9 +174,9 @@ public final class PeerDiscovery extends Discovery {
     }
 
     /**
-     * Handles a new outbound connection by sending a discovery request if a member was seen at that address. A new
-     * process may be listening there, which ignores messages for its predecessor and must learn of the cluster.
-     * Thread-safe.
+     * Called for a new outbound connection. Sends a discovery request if a member was previously seen at that address.
+     * A new process may now be listening there. That process ignores messages that are addressed to its predecessor,
+     * and needs the request to learn of the cluster. Thread-safe.
      */
     public void connected(PhysicalAddress address) {
         if (absentNodes.wasSeen(address)) {
@@ -278,8 +278,9 @@ public final class PeerDiscovery extends Discovery {
         super.addResponse(response, overwrite);
         silentAddresses.responded(response.getPhysicalAddr());
         Search search = currentSearch;
-        // Mark an address as done only if it is not a member. A member responds with all members in any order, and the
-        // search must not complete before the coordinator is among the responses.
+        // Mark an address as done only if the response describes a non-member. A member sends one response for each
+        // member of its view, in any order, and the search must not complete before the response for the coordinator
+        // has arrived.
         if (search != null && response.getPhysicalAddr() != null && !response.isServer()) {
             search.done(response.getPhysicalAddr());
         }

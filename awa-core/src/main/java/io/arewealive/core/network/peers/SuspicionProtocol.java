@@ -63,9 +63,10 @@ public final class SuspicionProtocol extends Protocol {
     }
 
     /**
-     * Reports the current suspicions on a pool thread, because a coordinator installs the new view on the reporting
-     * thread and waits there for acknowledgments. While the view is suspended, all other members are suspected, so that
-     * this node ends up in a view by itself.
+     * Reports the current suspicions on a pool thread. Reporting can block, because a coordinator uses the reporting
+     * thread to install the new view and to wait for acknowledgments.
+     *
+     * <p>While the view is suspended, all other members are suspected, so that this node ends up in a view by itself.
      */
     public void reportLater() {
         getTransport().getTimer().execute(() -> report(false));

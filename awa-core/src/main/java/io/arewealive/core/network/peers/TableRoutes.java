@@ -47,8 +47,8 @@ public final class TableRoutes {
      * Creates empty routes.
      *
      * @param lookups resolves host names
-     * @param duplicateWait if this node's row has a different address, how long this node initially contacts only that
-     *     address. If this node is a copy, the original node answers there
+     * @param duplicateWait applies if the node table lists a different address for this node. This node then contacts
+     *     only that address for this long at first. If this node is a copy, the original node answers from there
      */
     public TableRoutes(
             NodeId self, HostResolver resolver, Executor lookups, LongSupplier nanos, Duration duplicateWait) {

@@ -71,9 +71,11 @@ final class MemberConnections {
     }
 
     /**
-     * Closes the connections to lost nodes. They would otherwise stall until the next TCP retransmission, long after
-     * the network has recovered. This includes lost nodes that are still view members, because a node stays in the view
-     * as long as the coordinator can reach it.
+     * Closes the connections to lost nodes. Such a connection would otherwise stall until the next TCP retransmission,
+     * which may come long after the network has recovered.
+     *
+     * <p>The connection is closed even if the lost node is still a view member, because a node stays in the view as
+     * long as the coordinator can reach it.
      */
     void closeLost(Set<NodeId> newlyLost) {
         Set<Address> gone = new HashSet<>(takeLost());

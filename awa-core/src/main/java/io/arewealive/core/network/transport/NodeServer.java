@@ -172,9 +172,9 @@ final class NodeServer {
     }
 
     /**
-     * Closes the server and all connections once the peers have read the last packets, or after about this time.
-     * Closing earlier is risky: a peer that writes to a closed connection discards its unread data, and would mistake a
-     * graceful leave for a crash.
+     * Closes the server and all connections once the peers have read the last packets, waiting about {@code millis} at
+     * most. The wait is needed because a peer that writes to a closed connection loses the data that it has not read
+     * yet. That peer would then mistake a graceful leave for a crash.
      */
     void closeWhenRead(long millis) {
         closed = true;

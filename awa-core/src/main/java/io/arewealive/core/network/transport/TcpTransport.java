@@ -179,7 +179,7 @@ public final class TcpTransport extends TP
         }
     }
 
-    /** Returns whether nothing listens any longer at the previous address of a node that has been restarted. */
+    /** Returns true if no process still listens at the previous address of a restarted node. */
     public boolean isGone(Address previous, Address latest) {
         PhysicalAddress place = logical_addr_cache.get(previous);
         return place == null || place.equals(logical_addr_cache.get(latest)) || !isConnectedTo(place);
@@ -381,8 +381,8 @@ public final class TcpTransport extends TP
     @Override
     public void deliver(PacketReader packet, NodeConnection from) {
         packet.message().filter(message -> isOfThisCluster(message, from)).ifPresent(message -> {
-            // Accept any message that was sent to a physical address: it has arrived at the right node, whatever
-            // logical address the sender knows.
+            // Accept any message whose destination is a physical address. Such a message has reached the right node,
+            // even if the sender does not know this node's logical address.
             boolean forUs = packet.multicast()
                     || message.getDest() instanceof PhysicalAddress
                     || !unicastDestMismatch(message.getDest())

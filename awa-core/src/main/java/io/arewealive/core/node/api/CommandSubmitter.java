@@ -40,9 +40,9 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
     }
 
     /**
-     * Submits a command and waits for its outcome. If the id was not created by {@link #newCommandId}, for example
-     * because it comes from an older client, it prevents a second execution only as long as the command's outcome is
-     * stored.
+     * Submits a command and waits for its outcome. The id prevents the command from being executed twice. An id that
+     * was not created by {@link #newCommandId}, such as an id from an older client, gives that protection only as long
+     * as the command's outcome is stored.
      */
     public Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
@@ -50,7 +50,8 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
         Duration left = calls.startup().await(timeout);
         Outcome outcome = send(id, command, left);
         if (isEarlyId && outcome instanceof Outcome.Unknown unknown && unknown.forgotten()) {
-            return send(newCommandId(), command, left); // safe, because no attempt with the old id is ever applied
+            // Retry with a new id. This is safe, because the cluster never applies the command under the old id.
+            return send(newCommandId(), command, left);
         }
         return outcome;
     }

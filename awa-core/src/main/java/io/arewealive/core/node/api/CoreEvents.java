@@ -61,9 +61,11 @@ public final class CoreEvents implements Events {
     }
 
     /**
-     * Returns the cluster events in memory that follow the given number. The replicated state also has the events from
-     * before this startup, which are not published again. Events that are newer than the snapshot come from the bus,
-     * unless they belong to an earlier epoch.
+     * Returns the cluster events in memory whose number is greater than {@code number}.
+     *
+     * <p>The events come from the snapshot of the replicated state first. Unlike the event bus, the snapshot also has
+     * the events from before this node's startup. Events that are newer than the snapshot come from the bus, unless
+     * they belong to an earlier epoch.
      */
     private List<Event> recentOfCluster(long number) {
         NodeSnapshot snapshot = snapshots.latest();

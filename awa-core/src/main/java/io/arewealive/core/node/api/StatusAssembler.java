@@ -243,9 +243,11 @@ public final class StatusAssembler {
     }
 
     /**
-     * Returns the status to use when interpreting the records of exclusive work. While these records cannot be updated,
-     * they are as unreliable as without a quorum, so the result then shows no quorum. The result is never published,
-     * because the quorum flag also controls claims, fencing and readiness.
+     * Returns the status to use when interpreting the records of exclusive work, such as jobs and packages. If this
+     * node's records are not being updated, the result is a copy of the status that shows no quorum, because the
+     * records are then as unreliable as without a quorum.
+     *
+     * <p>That copy is never published, because the quorum flag also controls claims, fencing and readiness.
      */
     private static ClusterStatus forRecords(ClusterStatus status) {
         if (!WriteFailures.hasOutdatedRecords(status)) {
@@ -288,8 +290,8 @@ public final class StatusAssembler {
     }
 
     /**
-     * Returns a wording that assumes a quorum, for problems whose text is not updated when the quorum is lost or
-     * regained.
+     * Returns a {@link Wording} that phrases remedies as if the cluster had a quorum. It is used for problems whose
+     * text is not updated when the quorum is lost or regained.
      */
     public Wording wording() {
         return new Wording(style, true);

@@ -86,8 +86,9 @@ public final class ForcedRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the other voters that accept connections, if they and this node would form a majority; otherwise an empty list. If there is a
-     * majority, the quorum is not permanently lost. Takes up to one second per voter.
+     * Checks whether this node and the other voters that accept connections form a majority, in which case the quorum
+     * is not permanently lost. Returns the names of those other voters if there is a majority, and an empty list
+     * otherwise. Takes up to one second per voter.
      */
     public List<String> reachableMajority() {
         NodeId self = survivor.identity().node();

@@ -27,8 +27,9 @@ public final class IgnoredSettings {
     private static final long DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
-     * How long after the join the warning is suppressed for a value that the cluster adopts once all nodes have it,
-     * because a deployment may still be in progress.
+     * How long after this node has joined the warning is suppressed for a value that the cluster may still adopt. The
+     * cluster adopts such a value once all nodes have it, and the deployment that brings it to the other nodes may
+     * still be in progress.
      */
     private static final long DEPLOYMENT_NANOS = Duration.ofMinutes(15).toNanos();
 

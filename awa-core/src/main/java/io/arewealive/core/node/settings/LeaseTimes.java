@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Provides the lease timing according to the cluster-wide settings and this node's choice of a long lease. Thread-safe.
+ * Provides the lease timing. The timing follows the cluster-wide settings, and is lengthened if this node has chosen a
+ * long lease. Thread-safe.
  *
- * <p>In a cluster with only default settings, nodes with older AWA versions each use the lease from their own
- * configuration. So that an upgrade does not shorten that lease, this node does the same until {@link SettingsAdoption}
- * has compared the nodes.
+ * <p>There is one exception. If all cluster-wide settings have their defaults, nodes with older AWA versions each use
+ * the lease from their own configuration. This node does the same until {@link SettingsAdoption} has compared the
+ * configurations of the nodes. Otherwise, an upgrade could shorten the lease.
  */
 public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
@@ -45,9 +46,11 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     }
 
     /**
-     * Returns true if this node may choose a long lease under the given cluster-wide settings. A non-default lease in
-     * the node's own configuration does not prevent that until the cluster adopts it; otherwise the node would be left
-     * with the short default lease during a rollout.
+     * Returns true if this node may choose a long lease under the given cluster-wide settings.
+     *
+     * <p>A non-default lease in the node's own configuration prevents a long lease only after the cluster has adopted
+     * that setting. If it prevented a long lease earlier, the node would have to use the short default lease during a
+     * rollout.
      */
     public boolean leavesChoice(Map<String, String> cluster) {
         return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));
@@ -58,8 +61,9 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     }
 
     /**
-     * Returns true if a node with this configuration would use its own lease instead of the cluster's lease if it
-     * started now.
+     * Returns true if the cluster has not yet decided on this node's lease: the node's configuration has a non-default
+     * lease, and the cluster has neither cluster-wide settings nor a {@link ReleaseValues#AGREED} record. If the node
+     * started now, it would use its own lease instead of the cluster's lease.
      */
     synchronized boolean isUndecided(NodeSnapshot snapshot) {
         hasSeenSettings |= !snapshot.settings().isEmpty();

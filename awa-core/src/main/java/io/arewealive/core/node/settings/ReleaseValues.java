@@ -17,9 +17,10 @@ import java.util.stream.Collectors;
 /**
  * The cluster-wide settings in the configuration of one instance, or the values on which all instances agree.
  *
- * @param hasDatabase whether the instances use a discovery table. Without one, the values include only the
- *     {@linkplain LeaseTimes lease} and {@code awa.min-instances}, which stops no work. Any other value could be a
- *     forgotten line in a configuration file, and a shorter timeout could get hosts fenced
+ * @param hasDatabase whether the instances use a discovery table. Without a discovery table, the values include only
+ *     the {@linkplain LeaseTimes lease} and {@code awa.min-instances}, a setting that never stops work. Other settings
+ *     are left out because their values could come from a forgotten line in a configuration file, and adopting a
+ *     shorter timeout could get hosts fenced
  */
 record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
@@ -53,7 +54,10 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return new ReleaseValues(hasDatabase, values);
     }
 
-    /** Returns the values that a release can change at any time. Without a database, the lease is compared only once. */
+    /**
+     * Returns the values that a release of the application can change at any time. Without a database, the result omits
+     * the lease, because the nodes' leases are then compared only once.
+     */
     ReleaseValues changeable() {
         Map<String, String> changeable = new TreeMap<>(values);
         if (!hasDatabase) {
@@ -67,9 +71,9 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /**
-     * Returns the assumed previous values for a cluster without an {@link #AGREED} record, as after an upgrade. A
-     * setting that the cluster has stored and that any instance also sets may be unchanged, so it is marked as
-     * {@link #UNKNOWN}.
+     * Returns the previous values to assume if the cluster has no {@link #AGREED} record, as after an upgrade. A
+     * setting is marked as {@link #UNKNOWN} if it is stored in the cluster and is also in the configuration of any
+     * instance, because there is no way to tell whether the release has changed it.
      */
     static ReleaseValues assumed(List<ReleaseValues> instances, Map<String, String> stored) {
         Map<String, String> values = new TreeMap<>();
@@ -79,8 +83,8 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /**
-     * Returns the previous values, updated with the values that all instances now have. No value is removed, because a
-     * one-off command may run without any settings.
+     * Returns the previous values, updated with the values that all instances now have. A value that the instances no
+     * longer set is kept, because an instance may be a one-off command that runs without any settings.
      */
     ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues previous) {
         Map<String, String> agreed = new TreeMap<>(previous.values);
@@ -96,7 +100,10 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
         return other.values.entrySet().containsAll(values.entrySet());
     }
 
-    /** Returns the keys to adopt, which are the keys whose values differ from a known previous value or are new. */
+    /**
+     * Returns the keys to adopt: the keys that are new, and the keys whose values have changed. A key whose previous
+     * value is {@link #UNKNOWN} does not count as changed.
+     */
     Set<String> changedSince(ReleaseValues previous) {
         return values.keySet().stream()
                 .filter(key -> !UNKNOWN.equals(previous.values.get(key))

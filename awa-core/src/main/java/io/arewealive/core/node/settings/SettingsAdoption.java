@@ -36,12 +36,12 @@ import java.util.stream.Stream;
 
 /**
  * Applies the cluster-wide settings that a release of the application has changed, once all instances have the new
- * values. A cluster in a database outlives all releases, so its first release would otherwise determine the settings
- * forever. Clusters without a database adopt only {@linkplain ReleaseValues two settings}.
+ * values. A cluster that is stored in a database persists across releases. Without this class, the first release would
+ * determine its settings forever. Clusters without a database adopt only {@linkplain ReleaseValues two settings}.
  *
  * <p>While the Raft leader's configuration differs from {@link ReleaseValues#AGREED}, the leader asks all nodes for
- * their values whenever the nodes change. It stores the settings first and the agreed values last, so that another
- * leader can complete an interrupted adoption.
+ * their values whenever the nodes change. The leader stores the settings first and the agreed values last, so that
+ * another leader can complete an interrupted adoption.
  */
 public final class SettingsAdoption implements AutoCloseable {
 
@@ -67,7 +67,10 @@ public final class SettingsAdoption implements AutoCloseable {
     private volatile List<NodeId> compared = List.of();
     private volatile long repeatNanos;
 
-    /** The revision of the agreed values for which this node has nothing to adopt; -1 if there is none yet. */
+    /**
+     * The revision of the {@link ReleaseValues#AGREED} record at which this node last found nothing to adopt; -1 if
+     * that has not happened yet. The comparison is skipped while the record has this revision.
+     */
     private volatile long settledRevision = -1;
 
     public SettingsAdoption(

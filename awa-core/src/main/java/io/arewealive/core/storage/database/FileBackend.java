@@ -161,9 +161,9 @@ final class FileBackend implements StoreBackend {
     /**
      * {@inheritDoc}
      *
-     * <p>If disk space has become available again, closing flushes the rest of a failed transaction, possibly including
-     * its COMMIT but not all of its rows. This method therefore truncates the transaction log to the last successful
-     * commit.
+     * <p>This method also truncates the transaction log to the last successful commit. Without that, a transaction that
+     * failed on a full disk could be partly committed. If disk space has become available again, closing the database
+     * flushes the rest of that transaction, possibly including its COMMIT but not all of its rows.
      */
     @Override
     public void abandon(Database database) {

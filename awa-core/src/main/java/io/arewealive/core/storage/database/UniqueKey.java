@@ -69,7 +69,8 @@ public record UniqueKey(TableName table, List<String> columns) {
             }
         } catch (SQLException | RuntimeException | AbstractMethodError e) {
             if (e instanceof SQLException failure && UNDEFINED_TABLE.equals(failure.getSQLState())) {
-                // Do not let the check pass: the next statement might find a table that a restore has just created.
+                // The table does not exist. Fail instead of passing the check, because a restore could create the
+                // table, still without its key, before the next statement.
                 throw failure;
             }
             connection.endTransaction(false);

@@ -46,8 +46,8 @@ final class ConfiguredSchema {
                         DiscoveryTable.DATA_ERROR));
         var table = new TableName(Optional.of(schema), DEFAULT_TABLE.name());
         Optional<String> elsewhere = hasRows(connection, table) ? Optional.empty() : findRows(connection);
-        // Check again: both names may refer to the same table, and another instance may have just inserted its first
-        // rows.
+        // Check the configured table again. It may be the same table that findRows has just found, if another instance
+        // inserted its first rows between the two queries.
         if (elsewhere.isPresent() && !hasRows(connection, table)) {
             throw new SQLException(
                     "cluster " + cluster + " is registered in " + elsewhere.get() + ", so awa.discovery.schema="

@@ -144,7 +144,8 @@ public final class DiscoveryTable {
     public DiscoveryAnswer.Listed change(List<RowChange> changes) throws SQLException {
         return use(connection -> {
             if (changes.isEmpty()) {
-                // List first, to create a missing table and to report duplicates before a missing key.
+                // Read the rows before checking the primary key. Reading creates the table if it is missing, and
+                // duplicate rows should be reported before a missing key.
                 List<DiscoveryRow> rows = list(connection);
                 uniqueness.requireKey(connection, changes);
                 return new DiscoveryAnswer.Listed(true, rows);
@@ -199,7 +200,7 @@ public final class DiscoveryTable {
 
     /**
      * Returns true if an earlier attempt has already stored this row. PostgreSQL can show a row before the synchronous
-     * standby has received it, so the row is written again there to wait for the standby.
+     * standby has received it. On PostgreSQL, this method therefore writes the row again, which waits for the standby.
      */
     private boolean isStored(LimitedConnection connection, DiscoveryRow row) throws SQLException {
         return select(connection).contains(row)

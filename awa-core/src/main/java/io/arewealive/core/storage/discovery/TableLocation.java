@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /**
- * Remembers where the discovery table was found. On a connection that uses another schema, the table appears to be
- * missing. Creating a new table there would split the cluster, because some instances would continue with each table.
- * Thread-safe.
+ * Remembers where the discovery table was found, so that the table is not created a second time. On a connection that
+ * uses another schema, the table appears to be missing. Creating a new table in that schema would split the cluster,
+ * because some instances would use the old table and others the new one. Thread-safe.
  */
 final class TableLocation {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -50,8 +50,8 @@ final class TableLocation {
     }
 
     /**
-     * Returns the schema or catalog of the table that this node has been using, if this connection merely looks in the
-     * wrong place; otherwise empty.
+     * Returns the schema or catalog of the table that this node has been using, if the given connection does not see
+     * that table because it uses another schema or catalog. Returns empty otherwise.
      */
     Optional<String> findElsewhere(LimitedConnection connection) throws SQLException {
         if (connection.product() != DatabaseProduct.POSTGRESQL) {

@@ -119,8 +119,8 @@ record LogRecovery(
             if (isVoid) {
                 repairs.add(new Repair.Reset(snapshotIndex));
             }
-            // Delete older snapshots last, because only the rewrite ensures that the name of the newer snapshot is
-            // durable.
+            // Delete older snapshots last. The file name of the newest snapshot is certain to be durable only after the
+            // segment rewrite, which is an earlier repair.
             deleteAll(file ->
                     file.startsWith(SnapshotFile.PREFIX) && file.compareTo(SnapshotFile.nameOf(snapshotIndex)) < 0);
             RecoveredState recovered = new RecoveredState(

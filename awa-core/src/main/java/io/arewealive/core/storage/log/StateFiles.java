@@ -124,9 +124,11 @@ public final class StateFiles {
     }
 
     /**
-     * Marks this directory so that no node can start in it again, because it is an old copy that lacks votes or entries that its node has acknowledged.
+     * Marks this directory so that no node can start in it again. Used for an old copy of a data directory, which lacks
+     * votes or entries that the node has acknowledged.
      *
-     * <p>Comparing incarnations would not be enough, because the directory would appear current after a few more startups.
+     * <p>Comparing incarnations at each startup would not be enough. Each startup increments the incarnation, so the
+     * directory would appear current after a few more startups.
      */
     public void markOutdated(String message) {
         synchronized (monitor) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reports that the database has reached its connection limit, and asks all nodes to test for that limit while this
- * application's pool cannot grow.
+ * Reports that the database has reached its connection limit. While the application's pool on this node cannot grow,
+ * this class also sends a request to all nodes to test whether the limit has been reached.
  *
  * <p>Without this request, a node would notice the limit only when it next renews its dedicated connection. By then,
  * the application's wait for a connection would have timed out.

@@ -161,7 +161,8 @@ public final class HostConnections implements Connections, AutoCloseable {
             demand(found.get());
         }
         if (pool.allowsSuspension() && !poolWouldWait && !isLate) {
-            // Prefer the pool: it may have been suspended briefly, unnoticed, and switched to another database.
+            // Borrow from the pool instead. The pool may have been suspended and switched to another database so
+            // quickly that this node did not notice.
             return Optional.empty();
         }
         try {
@@ -211,8 +212,9 @@ public final class HostConnections implements Connections, AutoCloseable {
     }
 
     /**
-     * Calls the data source on the current thread, so that a lazy proxy is initialized there. Such a proxy may create
-     * its pool at the first call, under a lock that the starting application holds.
+     * Makes a harmless call to the data source on the current thread, so that a lazy proxy is initialized on this
+     * thread instead of an AWA thread. Such a proxy may create its pool at the first call, and may need a lock that the
+     * application holds during its startup.
      */
     private void resolveSource() {
         try {

@@ -80,8 +80,8 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Signals that the connection is needed. Starts the thread that opens the connection, or makes the running thread
-     * renew it once more.
+     * Signals that the connection is needed. Starts the thread that opens the connection. If the thread is already
+     * running, it renews the connection once more instead of exiting.
      */
     synchronized void demand() {
         isDemanded = true;
@@ -133,11 +133,14 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns true if the dedicated connection may be given up at the connection limit.
+     * Returns true if the dedicated connection may be closed because the database is at its connection limit.
      *
-     * <p>Any database client can take the freed slot. If this node can borrow but work depends on its connection, the
-     * connection is therefore given up only when some instance is known to lack a connection. If the local application
-     * is waiting for its pool to grow, the application has priority unless a lease is at stake.
+     * <p>If the pool has an idle connection, this node can borrow instead. The result is then true if no work depends
+     * on this node's connection, or if some instance is known to lack a connection. The node is this cautious because
+     * any database client can take the freed slot.
+     *
+     * <p>If the pool has no idle connection, the result is true only if the local application is waiting for its pool
+     * to grow and no lease is at stake.
      */
     private synchronized boolean mayGiveWay() {
         if (pool.hasIdleConnection()) {
@@ -203,7 +206,8 @@ final class OwnConnection implements AutoCloseable {
 
     /**
      * Returns the login failure that revealed the database's connection limit. Returns empty if the limit has no
-     * effect: the dedicated connection is open, work depends on it, and no pool has lacked a connection.
+     * effect, which is the case when all of these conditions hold: the dedicated connection is open, work depends on
+     * it, and no pool has lacked a connection.
      */
     synchronized Optional<SQLException> limit() {
         if (limit.isPresent() && (isContended || current.isEmpty() || dependence.get() == Dependence.NONE)) {
@@ -248,8 +252,8 @@ final class OwnConnection implements AutoCloseable {
                 return lifetime;
             }
             if (kind == LoginFailure.UNREACHABLE && dependence.get() == Dependence.NONE) {
-                // Close the old connection too: a pooler that is being paused answers no logins, and waits for this
-                // session to close.
+                // Close the old connection too. The cause may be a connection pooler that is being paused. Such a
+                // pooler accepts no logins, and waits for this session to close.
                 replace(Optional.empty()).ifPresent(LimitedConnection::discard);
             }
             return failed(cause, kind == LoginFailure.UNREACHABLE);
@@ -257,8 +261,9 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns true if the connection was opened at the connection limit and may be given up, so that it stays open only
-     * if an immediate renewal succeeds.
+     * Returns true if a newly opened connection must be renewed immediately, to test whether the database has a
+     * connection to spare. That is the case if the database was at its connection limit and {@link #mayGiveWay} is
+     * true. The connection stays open only if that renewal succeeds.
      */
     private synchronized boolean isOnTrial() {
         return limit.isPresent() && mayGiveWay();

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Logs in with a pool's credentials. Fetching credentials may call a remote service, so they are reused for a while if
- * the login failed because the database was unreachable. Thread-safe.
+ * Logs in with a pool's credentials. If a login fails because the database is unreachable, further attempts reuse the
+ * same credentials for a while, because fetching credentials may call a remote service. Thread-safe.
  */
 final class PoolLogin {
     private static final long REUSE_NANOS = Duration.ofSeconds(30).toNanos();

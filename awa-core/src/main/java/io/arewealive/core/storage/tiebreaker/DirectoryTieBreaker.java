@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 final class DirectoryTieBreaker implements TieBreaker {
 
     /**
-     * The number of record files that are kept. A node that was offline while more records were written detects this
-     * from the number of the newest file.
+     * The number of record files that are kept. If more records than this were written while a node was offline, the
+     * node detects that from the number of the newest file.
      */
     private static final int MAX_RECORDS = 1_000;
 
@@ -94,7 +94,8 @@ final class DirectoryTieBreaker implements TieBreaker {
             Directories.sync(directory);
             return true;
         } catch (FileAlreadyExistsException e) {
-            // The link may be this call's own, if the file server's response was lost and the request repeated.
+            // This call may have created the link itself: if the file server's response was lost, the repeated request
+            // fails because the link exists.
             return Files.exists(temporary) && Files.isSameFile(temporary, target);
         } finally {
             BusyFiles.deleteIfExists(temporary);
