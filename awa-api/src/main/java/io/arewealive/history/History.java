@@ -139,7 +139,8 @@ public record History(
 
     /** Returns the unobserved period that an event reports: a period without a Raft leader, or a gap of lost events. */
     private static Optional<Span> unwatched(Event event, List<Event> events) {
-        if (event.type() == EventType.QUORUM) { // a restore event also has "from", but for the backup
+        // Check the event type. A restore event also has the detail "from", but there it refers to the backup.
+        if (event.type() == EventType.QUORUM) {
             return EventTimes.detail(event, "from")
                     .flatMap(from -> EventTimes.detail(event, "to")
                             .map(to -> new Span(EventTimes.gapStart(from, to, events), to)));

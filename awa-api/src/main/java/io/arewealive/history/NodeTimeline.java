@@ -76,8 +76,8 @@ final class NodeTimeline {
     }
 
     /**
-     * Handles the deletion of the node's row. Until a node with this name is online again, the time counts as downtime
-     * if the instance was lost, and otherwise as unknown.
+     * Handles the deletion of the node's row. If the instance was lost, the time until a node with this name is online
+     * again counts as downtime. Otherwise, that time counts as unknown.
      */
     private void deleted(Event event) {
         String turnover = event.details().getOrDefault("turnover", "");
@@ -118,7 +118,10 @@ final class NodeTimeline {
         }
     }
 
-    /** Sets the initial state to the previous state that the first event reports. */
+    /**
+     * Sets the node's initial state. The first event reports a change from one state to another, and the initial state
+     * is the state before that change.
+     */
     private void begins(String from, Instant away) {
         state = from;
         if (isDown(from)) {

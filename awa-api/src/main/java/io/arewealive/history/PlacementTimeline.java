@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Derives the placement history of a package or leadership from the events. No event reports that a killed node has
- * lost a package or leadership, so such a placement is taken to end when the node went down.
+ * Derives the placement history of a package or leadership from the events. If a node is killed, no event reports that
+ * the node has lost its packages and leaderships. This class therefore assumes that their placements ended when the
+ * node went down.
  */
 final class PlacementTimeline {
 

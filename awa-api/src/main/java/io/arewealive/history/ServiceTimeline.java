@@ -58,8 +58,8 @@ final class ServiceTimeline {
     }
 
     /**
-     * Adds the period that ends at the given time. If the state has a known cause, which raises no alert, the period
-     * counts as an intentional stop.
+     * Adds the period that ends at the given time. A period in which the target was not running counts as an
+     * intentional stop if its state has a known cause. Such a state raises no alert.
      */
     private void end(Instant time, boolean over, String code, Map<String, String> details) {
         Span span = new Span(since, time).within(window);

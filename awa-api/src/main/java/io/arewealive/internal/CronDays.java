@@ -87,8 +87,9 @@ final class CronDays {
     }
 
     /**
-     * Parses one element of Spring's weekday field. Spring's week begins on Monday, but Sunday can begin a range. The
-     * first two cases are not valid in Spring, and are accepted for compatibility with earlier AWA versions.
+     * Parses one element of Spring's weekday field. Spring's week begins on Monday, but Sunday can begin a range. For
+     * compatibility with earlier AWA versions, two forms that are not valid in Spring are also accepted: {@code ?} as a
+     * list element, and {@code L} without a preceding weekday.
      */
     private static Predicate<LocalDate> springWeekday(String part) {
         if (part.equals("?")) {

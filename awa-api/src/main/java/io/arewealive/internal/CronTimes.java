@@ -27,7 +27,8 @@ record CronTimes(String text, CronExpression expression, ZoneId zone) implements
 
     /**
      * Returns the next match of an interval expression. At a clock change, a repeated hour matches twice and a skipped
-     * hour does not match. If all times of the expression are skipped, falls back to {@link #oncePerLocalTime}.
+     * hour does not match. If clock changes skip every time that the expression matches, falls back to
+     * {@link #oncePerLocalTime}.
      */
     private Instant atAnyOffset(Instant start) {
         Instant from = start;

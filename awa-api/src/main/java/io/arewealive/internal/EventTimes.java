@@ -28,9 +28,12 @@ public final class EventTimes {
     }
 
     /**
-     * Returns the corrected start of a period without a Raft leader. The reported start can be up to a minute too
-     * early. Each event proves that there was a leader, so the actual period starts with the longest gap between the
-     * events in the reported period. The events after that gap belong to the new leader.
+     * Returns the corrected start of a period without a Raft leader. The reported start, {@code from}, can be up to a
+     * minute too early.
+     *
+     * <p>Each event proves that there was a leader at its time. This method therefore finds the longest gap between the
+     * events in the reported period, and returns the start of that gap. The events after the gap belong to the new
+     * leader.
      */
     public static Instant gapStart(Instant from, Instant to, List<Event> events) {
         List<Instant> times = Stream.concat(

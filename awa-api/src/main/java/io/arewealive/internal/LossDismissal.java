@@ -6,8 +6,8 @@ import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 
 /**
- * Reads and writes the key-value record that tracks dismissed lost instances. The record holds the number of the
- * cluster event up to which an operator has dismissed the losses.
+ * Reads and writes the key-value record that tracks which lost instances an operator has dismissed. The record holds a
+ * cluster event number. All losses up to that event are dismissed.
  */
 public final class LossDismissal {
     /** The key of the record. */

@@ -13,7 +13,10 @@ public record Screen(int rows, int columns) {
     /** No limits, for output to a file or a program. */
     public static final Screen NONE = new Screen(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
-    /** A terminal that scrolls: only its width matters, which is assumed to be the minimum of 80 columns. */
+    /**
+     * A terminal that scrolls, so that the number of lines is unlimited. Its width is assumed to be the minimum of 80
+     * columns.
+     */
     public static final Screen SCROLLING = new Screen(Integer.MAX_VALUE, 80);
 
     /** Returns whether the number of lines is limited. */

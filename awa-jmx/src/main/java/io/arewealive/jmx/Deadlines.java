@@ -59,8 +59,8 @@ final class Deadlines implements AutoCloseable {
     }
 
     /**
-     * Throws if this object has been closed. A call that has just opened a resource uses this check to detect that its
-     * caller has given up, and then releases the resource.
+     * Throws if this object has been closed, which means that the caller has stopped waiting. A remote call uses this
+     * check after it has opened a resource. If the check throws, the call must release the resource itself.
      */
     void requireOpen() {
         if (threads.isShutdown()) {

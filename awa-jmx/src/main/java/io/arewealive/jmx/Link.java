@@ -189,8 +189,8 @@ final class Link implements AutoCloseable {
     }
 
     /**
-     * Closes the connection after a failure if the connection is broken. If the server is merely slow or runs no node,
-     * the connection is closed only if there is another server to try.
+     * Decides after a failed call whether to close the connection. A broken connection is always closed. If the server
+     * is merely slow or runs no node, the connection is closed only if there is another server to try.
      */
     private void closeIfUseless(Connection lost, RemoteAwaException why) {
         if (isBroken(why) || (servers.size() > 1 && why.reason() != Reason.NOT_ALLOWED)) {

@@ -177,8 +177,9 @@ public final class RemoteDriver implements AutoCloseable {
     }
 
     /**
-     * Passes the leadership state in a response to the driver, and updates the expiry time. The expiry time is measured
-     * from when the request was sent, plus the time that the server waited before it responded.
+     * Passes the leadership state from a response to the driver, and updates the time at which the leadership guarantee
+     * expires. The guarantee is counted from the time when the request was sent plus the time that the server waited
+     * before it responded.
      */
     private synchronized void handleResponse(long sent, Attendance answer) {
         expiresNanos = sent + answer.waited().plus(answer.valid()).toNanos();
@@ -246,7 +247,8 @@ public final class RemoteDriver implements AutoCloseable {
         run.close();
         pollingThread.interrupt();
         try {
-            pollingThread.join(TIMEOUT.toMillis()); // otherwise that thread could still close the connection
+            // Wait for the polling thread first. Otherwise it could close the connection during the next call.
+            pollingThread.join(TIMEOUT.toMillis());
             Object unused = link().invoke(TYPE, "dismiss", Duration.ZERO, name);
         } catch (RemoteAwaException e) {
             LOG.debug("driver {} could not be unregistered from its server", name, e);

@@ -33,7 +33,7 @@ final class LatestView implements Supplier<View> {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // the status object changes only when published, and equals is slow
+    @SuppressWarnings("ReferenceEquality") // only publishing replaces the status object, and equals is slow
     public View get() {
         var status = awa.status();
         View previous = last;

@@ -10,8 +10,8 @@ import org.snmp4j.security.UsmTimeTable;
 import org.snmp4j.version.VersionInfo;
 
 /**
- * Checks the SNMP4J version on the class path, which is chosen by the application. Each check tries the newest SNMP4J
- * feature that the agent or the notifications need.
+ * Checks the SNMP4J version on the class path; the application chooses that version. Each check tests for the newest
+ * SNMP4J feature that the agent or the notifications need.
  */
 final class Snmp4jVersion {
 

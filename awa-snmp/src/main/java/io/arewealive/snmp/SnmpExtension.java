@@ -25,7 +25,10 @@ public final class SnmpExtension implements NodeExtension {
         return "snmp";
     }
 
-    /** Returns true: the last node must report the jobs and packages that fail while it stops. */
+    /**
+     * Returns true, so that the agent stays open while the node stops. Jobs and packages can fail during that time, and
+     * the last node of a cluster must still report those failures.
+     */
     @Override
     public boolean staysOpenWhileStopping() {
         return true;

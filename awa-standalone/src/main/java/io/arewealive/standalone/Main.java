@@ -202,8 +202,9 @@ public final class Main implements Callable<Integer> {
     }
 
     /**
-     * Returns only the subcommand that the arguments name, or all subcommands if the arguments name none or the command
-     * needs the full list. Building the options of all subcommands takes longer than many commands take to run.
+     * Returns the subcommands to build. Normally this is only the subcommand that the arguments name, because building
+     * the options of all subcommands takes longer than many commands take to run. All subcommands are returned if the
+     * arguments name none, or if the named subcommand needs the full list, as {@code help} does.
      */
     private static Map<String, Supplier<Object>> selectCommands(
             Map<String, Supplier<Object>> subcommands, String... arguments) {

@@ -96,7 +96,10 @@ public record AwaConfig(
             join = List.copyOf(join);
         }
 
-        /** Returns whether the nodes in {@code awa.join}, which include this one, bootstrap the cluster together. */
+        /**
+         * Returns true if the nodes in {@code awa.join} bootstrap the cluster together. This node is then one of those
+         * nodes.
+         */
         public boolean bootstrapsTogether() {
             return bootstrap == Bootstrap.SEEDS || discovery.expectedInstances().isPresent();
         }
@@ -155,8 +158,8 @@ public record AwaConfig(
     public record Retention(EventRetention events, int listenerQueue) {}
 
     /**
-     * Returns the identity and address settings to persist. The next startup uses them for any of these settings that
-     * are not configured.
+     * Returns the identity and address settings to persist. If one of these settings is not configured at the next
+     * startup, its persisted value is used.
      */
     public Map<String, String> valuesForNextStart() {
         return PreviousStart.of(texts);

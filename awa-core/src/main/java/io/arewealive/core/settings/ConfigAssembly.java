@@ -86,10 +86,10 @@ final class ConfigAssembly {
         values.get(
                 Keys.MASTER,
                 Origins.DEFAULT,
-                surroundings.standalone()); // an embedded node does only what its application requests
+                surroundings.standalone()); // false if embedded: such a node does only what its application requests
         int voters = values.get(Keys.MAX_VOTERS);
         Catalogue.all().stream()
-                .filter(spec -> spec.defaultText().isPresent()) // last, so that computed defaults take precedence
+                .filter(spec -> spec.defaultText().isPresent()) // fixed defaults go last, so that computed ones win
                 .forEach(values::get);
         new SettingRules(values, surroundings).check(identity, start, network, security, place, liveness);
         return new AwaConfig(
@@ -110,9 +110,10 @@ final class ConfigAssembly {
      * Returns the default address to listen on.
      *
      * <p>An embedded node that has the cluster's keys is meant to be reached by other machines. Such a node listens on
-     * {@code awa.node.host} if that is an address of this machine, and otherwise on the local address of the route to
-     * the other nodes. Host names are not resolved. For the launcher, {@code awa init} writes the address to the
-     * configuration.
+     * {@code awa.node.host} if that setting is an address of this machine. Otherwise, it listens on the local address
+     * from which this machine reaches the other nodes. Host names are not resolved.
+     *
+     * <p>For the launcher, {@code awa init} writes the address to the configuration.
      */
     private String defaultBind(DiscoverySettings discovery) {
         if (surroundings.standalone() || !(values.isSet(Keys.KEYSTORE) || discovery.keysInDatabase())) {

@@ -23,7 +23,7 @@ import java.util.Optional;
 public record HeapCheck(long maxHeapBytes) {
 
     private static final double MEMORY_FACTOR = 5.25;
-    /** The heap usage of a node with an empty key-value store, when its log is due for a snapshot. */
+    /** The heap that a node needs if its key-value store is empty and its log has grown large enough for a snapshot. */
     private static final long BASE_BYTES = 56L << 20;
 
     private static final String KEY = Keys.KV_BYTES.name();

@@ -10,7 +10,8 @@ import java.util.List;
 /**
  * Validates the settings of the HTTP port: access from other hosts requires TLS and a password.
  *
- * @param otherKeySource an alternative source of keys, as text that is appended to the advice to set a keystore
+ * @param otherKeySource text that suggests another source of keys; it is appended to the error message that asks for a
+ *     keystore
  */
 record HttpRules(SettingValues values, String otherKeySource) {
 

@@ -38,7 +38,8 @@ public final class MissingModules {
     }
 
     private static List<ConfigProblem> find(SettingTexts texts) {
-        // The Spring Boot starter serves awa.http.path without the extension.
+        // Do not warn about a missing HTTP module if awa.http.path is set. The Spring Boot starter serves that path
+        // without the HTTP extension.
         boolean hasPath = texts.find(ExtensionKeys.HTTP_PATH.name()).isPresent();
         List<String> names = hasPath ? List.of("jmx", "snmp") : List.of("http", "jmx", "snmp");
         List<ConfigProblem> warnings = new ArrayList<>();

@@ -34,8 +34,8 @@ final class QuotedCommands {
     }
 
     /**
-     * Returns true if the command has several words. Returns false if the first word contains a variable or a command
-     * substitution, which may expand to a path with spaces and so justify the quotes.
+     * Returns true if the command has several words, unless the first word contains a variable or a command
+     * substitution. Such a word may expand to a path with spaces, in which case the quotes are needed.
      */
     private static boolean hasArguments(String command) {
         return command.matches("[^\\s$`]+\\s.*");

@@ -73,11 +73,12 @@ public record ServiceCommands(ServiceSettings service) {
     }
 
     /**
-     * Returns true if the probe is host-local, so that each node that runs it examines a different program.
+     * Returns true if the probe is host-local. With such a probe, each node examines the program on its own host.
      *
-     * <p>The probe's own answer is not sufficient. A local port may be a tunnel to a single server, which
-     * {@code commands=anywhere} declares. A command probe cannot tell what its command examines, so this method
-     * inspects the command.
+     * <p>{@code examinesOwnHost} alone does not decide this, for two reasons. First, a local port may be a tunnel to a
+     * single server. The setting {@code commands=anywhere} declares that case, and makes this method return false.
+     * Second, a command probe cannot tell what its command examines, so this method checks whether the command calls
+     * the service manager or searches for a process.
      *
      * @param examinesOwnHost whether the probe reports that it examines the host on which it runs
      */
@@ -120,7 +121,9 @@ public record ServiceCommands(ServiceSettings service) {
         for (String action : List.of("start", "restart")) {
             String line = byAction().getOrDefault(action, "");
             if (line.contains("||") || (line.matches("(?s).*['\"].*") && !callsServiceManager(line))) {
-                continue; // the command has alternatives, or its quoted part may run on another host, as with ssh
+                // Skip doubtful commands. With ||, it is not known which alternative runs. A quoted part may run on
+                // another host, as with ssh.
+                continue;
             }
             for (String command : line.split("[;&\n]+", -1)) {
                 if (UNIT_START.matcher(command).matches()) {

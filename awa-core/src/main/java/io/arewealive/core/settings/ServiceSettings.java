@@ -113,7 +113,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     }
 
     /**
-     * Validates a setting of a check against the rules for the service setting of the same name.
+     * Validates a setting of a check. The rules are those of the service setting with the same name.
      *
      * @param part the last part of the key; if services have no such setting, the text is not validated
      * @throws IllegalArgumentException if the text is invalid; the message names the part and the problem
@@ -150,7 +150,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                     .isPresent();
             if (isShared) {
                 sum.update((part + "=" + text + "\n").getBytes(UTF_8));
-            } else if (part.equals("replication")) { // the command may differ between nodes, but each node needs one
+            } else if (part.equals("replication")) { // omit the value: each node needs a command, but it may differ
                 sum.update(part.getBytes(UTF_8));
             }
         });
@@ -272,7 +272,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     /** Returns the names of the configured settings that have an effect only if the probe reads them. */
     private List<String> ofProbe() {
         return settings.keySet().stream()
-                .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // read for replication
+                .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // replication reads these
                 .filter(part -> !(part.equals("port") && changesRoles()))
                 .filter(part -> !ServiceKeys.isGeneral(part)
                         && !(family.equals(InstanceKeys.INSTANCES)

@@ -5,8 +5,8 @@ import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Parameter;
 
 /**
- * Determines the author of a write. In the launcher, access control prefixes the author that the caller passes with the
- * caller's role.
+ * Determines the author of a write. The caller passes the author as an argument. In the launcher, access control puts
+ * the caller's role in front of that author.
  */
 final class Authors {
 

@@ -95,8 +95,8 @@ public final class Beans implements AutoCloseable {
     }
 
     private synchronized void updateUnlessClosed() {
-        // Skip the update if the node table is unchanged and the Health MBean exists. The cluster and node names change
-        // only with the table, and reading them requires assembling a status.
+        // Skip the update if the node table is unchanged and the Health MBean exists. An update reads the cluster and
+        // node names, which requires assembling a status. These names cannot change unless the node table changes.
         if (!closed && !(nodeBeans.isCurrent() && registry.exists(healthName))) {
             tryUpdate();
         }

@@ -180,8 +180,9 @@ final class NodeTableBean {
     }
 
     /**
-     * Parses the id of a node that is not in the table. The command is submitted for such an id anyway, so that a
-     * retry, for example of a deletion, learns that the command has already been applied.
+     * Parses a node id; empty if the text is not an id. This method is used if the node table has no matching node, so
+     * that the command can still be submitted. The command may be a retry, for example of a deletion, and its caller
+     * must learn that it has already been applied.
      */
     private static Optional<NodeId> parse(String id) {
         try {

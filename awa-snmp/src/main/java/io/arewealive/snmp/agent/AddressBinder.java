@@ -97,8 +97,8 @@ final class AddressBinder {
     }
 
     /**
-     * Returns true if the bind failed because of the port rather than the address. Binding a free port shows whether
-     * this machine has the address.
+     * Returns true if a bind failed because of the port rather than the address. To find out, this method binds a free
+     * port on the same address, which succeeds only if this machine has the address.
      */
     private static boolean isCausedByPort(Map.Entry<String, IOException> failure) {
         try (var any = new DatagramSocket(0, InetAddress.getByName(failure.getKey()))) {
@@ -142,11 +142,11 @@ final class AddressBinder {
         List<InetAddress> most = new ArrayList<>(all.subList(0, Math.min(MAX_ADDRESSES, all.size())));
         most.add(others);
         Map<String, IOException> failures = socket.listenAt(port, most);
-        // Ignore a failure of the wildcard channel: another process uses the port on an address that no network
-        // interface of this machine lists.
+        // Ignore a failure of the wildcard channel. It means that another process uses the port, but on an address that
+        // no network interface of this machine lists.
         failures.remove(others.getHostAddress());
-        // Ignore failures that are not caused by the port: the address has just been removed, or the operating system
-        // is still checking whether another machine uses it.
+        // Ignore failures that are not caused by the port. Either the address has just been removed, or the operating
+        // system is still checking whether another machine uses the address.
         failures.entrySet().removeIf(failure -> !isCausedByPort(failure));
         if (all.size() > MAX_ADDRESSES) {
             failures.put(

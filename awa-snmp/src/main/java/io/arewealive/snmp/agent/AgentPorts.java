@@ -136,7 +136,8 @@ final class AgentPorts implements AutoCloseable {
             binders.add(AddressBinder.bind(address.host(), ListenAddress.DEFAULT_PORT, socket));
             close();
         } catch (IOException e) {
-            // Retry on the next maintenance run: an instance releases its port only after it has left the cluster.
+            // Retry on the next maintenance run. The previous instance leaves the cluster first, and releases its port
+            // only afterward.
         }
     }
 

@@ -19,14 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines whether the default port belongs to an instance of this cluster that has left the cluster. An agent must
- * not take the port over from any other process: a standalone server would fail to restart, and the monitoring system
- * of another cluster would read data from the wrong cluster.
+ * Determines whether this agent may take over the default port from the process that held it. A takeover is allowed
+ * only if that process is an instance of this cluster and has left the cluster. Taking the port from any other process
+ * would do harm: a standalone server would fail to restart, and the monitoring system of another cluster would read
+ * data from the wrong cluster.
  *
- * <p>This class queries the port directly, because the cluster does not know which nodes share an address, and the
- * previous instance may stop before this instance has joined. Only the agent of an embedded node without
- * {@code awa.snmp.port} answers, and the answer contains its node id. The answer reveals no more than the agent's
- * engine id does, and is no larger than the query. Other agents drop the query as malformed.
+ * <p>To identify the holder, this class sends a query to the port. The cluster cannot identify the holder, because it
+ * does not know which nodes share an address, and the previous instance may stop before this instance has joined.
+ *
+ * <p>Only the agent of an embedded node without {@code awa.snmp.port} answers the query, and the answer contains its
+ * node id. The answer reveals no more than the agent's engine id does, and is no larger than the query. Other agents
+ * drop the query as malformed.
  */
 final class DefaultPortHolder implements AutoCloseable {
 
@@ -118,8 +121,9 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the node has left this cluster or was deleted from it. An ephemeral node is deleted after it has
-     * left or was lost, possibly before the local node has seen its row, so the change history is searched too.
+     * Returns true if the node has left this cluster or was deleted from it. If the node table has no row for the node,
+     * the change history is searched too. An ephemeral node's row is deleted after the node has left or was lost, which
+     * can happen before the local node has ever seen that row.
      */
     private boolean hasLeft(NodeId node, View view) {
         for (NodeStatus row : view.status().nodes()) {

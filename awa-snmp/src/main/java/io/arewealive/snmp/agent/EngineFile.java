@@ -85,7 +85,7 @@ public final class EngineFile {
                 channel.force(true);
             }
             Files.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // not on Windows
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // sync, except on Windows
                 try (var channel = FileChannel.open(directory)) {
                     channel.force(true);
                 }

@@ -60,7 +60,7 @@ record PduProcessor(Tree tree, View view) {
 
     /**
      * Adds the bindings for the repetitions of a GETBULK request. The first binding of a response is added even if it
-     * is too large, because empty responses would make a walk loop forever.
+     * is too large. Otherwise the response would be empty, and a client that walks the MIB would loop forever.
      */
     private void repeat(List<OID> places, int times, int room, List<VariableBinding> answer) {
         int left = room;

@@ -199,8 +199,9 @@ public final class Session implements AutoCloseable {
         }
 
         /**
-         * Records a report PDU from the peer. During a normal attempt, the peer reports its engine id once, and its
-         * time once in an authenticated report. Any other report is an error.
+         * Records a report PDU from the peer. Two reports are normal during an attempt, each at most once: a report of
+         * the peer's engine id, and an authenticated report of the peer's time. Any other report is recorded as an
+         * error.
          */
         void record(OID oid, boolean isAuthenticated) {
             isAnswered = true;

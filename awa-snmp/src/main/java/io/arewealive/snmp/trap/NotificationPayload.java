@@ -55,7 +55,8 @@ final class NotificationPayload {
         Optional<AlertDetails> alert = AlertDetails.of(event);
         boolean isGeneral = type.objects().contains(ALERT_OBJECTS.get(0));
         Event shown = alert.isPresent() && isGeneral ? asAlert(event, alert.get()) : event;
-        // Append the alert objects to the objects in the notification's definition; SNMP permits additional objects.
+        // Add the objects that the notification's definition lists. If the event raises or clears an alert, also add
+        // the alert objects; SNMP permits additional objects.
         Stream.concat(type.objects().stream(), alert.stream().flatMap(any -> ALERT_OBJECTS.stream()))
                 .distinct()
                 .forEach(object -> value(object, shown, view)
@@ -188,9 +189,11 @@ final class NotificationPayload {
     }
 
     /**
-     * Returns a copy of the event with the alert's subject and, if the alert is raised, the alert's severity. The event
-     * itself has severity INFO if an earlier event has already announced the alert, and its subject may be the node
-     * that has the problem.
+     * Returns a copy of the event that has the alert's subject. If the alert is raised, the copy also has the alert's
+     * severity.
+     *
+     * <p>The event's own values can differ from the alert's. Its severity is INFO if an earlier event has already
+     * announced the alert, and its subject may be the node that has the problem.
      */
     private static Event asAlert(Event event, AlertDetails alert) {
         return new Event(

@@ -71,7 +71,7 @@ record NotificationSelector(Set<String> types) {
             case DEGRADED -> event.details().containsKey("job") ? ofJob(event) : Optional.empty();
             case SERVICE -> ofService(event, "awaServiceStatusChanged");
             case CHECK ->
-                "removed".equals(event.details().get("state")) // published only if the check was failing
+                "removed".equals(event.details().get("state")) // a removal is published only for a failing check
                         ? Optional.of("awaCheckRecovered")
                         : ofService(event, isHealthy(event) ? "awaCheckRecovered" : "awaCheckFailed");
             default -> Optional.empty();
@@ -102,7 +102,10 @@ record NotificationSelector(Set<String> types) {
         return event.details().containsKey("before") ? Optional.of("awaPackageMoved") : Optional.empty();
     }
 
-    /** Selects the given notification for a state change or an initial failure, unless the event has a known cause. */
+    /**
+     * Returns the given notification if the event reports a state change, or a first state that is a failure. Returns
+     * empty for all other events, and for any event that has a known cause.
+     */
     private static Optional<String> ofService(Event event, String notice) {
         return event.details().containsKey("code")
                         && (event.details().containsKey("previous_code") || event.severity() != Severity.INFO)

@@ -139,7 +139,8 @@ final class ReceiverSender implements EventReceiver, AutoCloseable {
             if (attempt == ATTEMPTS) {
                 failed(error.get());
             }
-            TimeUnit.NANOSECONDS.sleep(nextNanos - System.nanoTime()); // keep the interval if the attempt failed early
+            // If the attempt failed early, wait for the rest of the interval between attempts.
+            TimeUnit.NANOSECONDS.sleep(nextNanos - System.nanoTime());
         }
         return error;
     }

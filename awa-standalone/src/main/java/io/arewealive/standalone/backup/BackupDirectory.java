@@ -96,9 +96,9 @@ public record BackupDirectory(Path path) {
     }
 
     /**
-     * Returns the time from a backup until the next backup is due. A new cluster is nearly empty and changes fast, so
-     * its next backup is due when the cluster's age has doubled. The pause is at least {@link #MIN_EARLY_PAUSE}, but
-     * never longer than {@code interval}.
+     * Returns the time from a backup until the next backup is due. This pause is the cluster's age at the time of the
+     * backup, but at least {@link #MIN_EARLY_PAUSE} and never longer than {@code interval}. A new cluster is thus
+     * backed up each time its age has doubled, because it is nearly empty and changes fast.
      */
     private static Duration pauseAfter(Instant backup, Duration interval, Instant bootstrap) {
         Duration age = Duration.between(bootstrap, backup);

@@ -94,8 +94,9 @@ final class BackupSchedule implements AutoCloseable {
     }
 
     /**
-     * Retries deleting the old backups that could not be deleted earlier, and returns the reason if that fails again.
-     * This runs between backups, so that the problem is reported exactly as long as its cause lasts.
+     * Retries deleting the old backups that could not be deleted earlier, and returns the reason if the deletion fails
+     * again. This method runs between backups, so that the status reports the problem only while a backup still cannot
+     * be deleted.
      */
     private Optional<String> deleteObsolete() {
         try {

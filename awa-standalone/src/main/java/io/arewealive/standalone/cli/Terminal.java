@@ -80,7 +80,7 @@ public record Terminal(
      * Returns true if the file descriptor is connected to a terminal. Prefers {@code /proc} to
      * {@code System.console()}, which covers stdin and stdout together, and behaves differently between Java versions.
      */
-    @SuppressWarnings("SystemConsoleNull") // Only a fallback without /proc; at worst, a prompt reads end of file.
+    @SuppressWarnings("SystemConsoleNull") // only a fallback for systems without /proc; at worst, a prompt reads EOF
     private static boolean isTerminal(int stream) {
         try {
             String target =

@@ -101,9 +101,9 @@ public final class ServerOptions {
     }
 
     /**
-     * Loads the settings for a JMX client. In an application's container, the environment contains settings that are
-     * invalid for a standalone server. A client needs none of those settings, so if loading fails, it is repeated
-     * without them.
+     * Loads the settings for a JMX client. If loading fails, it is repeated without the environment variables that
+     * configure a node, such as {@code AWA_DISCOVERY}. In an application's container, these variables can be invalid
+     * for a standalone server, and a client needs none of them.
      */
     private AwaConfig clientSettings(Shell shell) {
         try {

@@ -56,10 +56,11 @@ public final class ServersKeys {
     }
 
     /**
-     * Returns the keys for querying other nodes, opened as a server started here would open them; empty if the nodes do
-     * not use TLS. If some settings are invalid, reports the problems and uses the valid settings.
+     * Returns the keys for querying other nodes; empty if the nodes do not use TLS. The keys are opened with the
+     * settings that a server would use if it were started here. If some settings are invalid, this method reports the
+     * problems and uses the valid settings.
      *
-     * @throws CommandFailed if keys are required or configured, and cannot be opened; the message names the setting
+     * @throws CommandFailed if the keys are required or configured but cannot be opened; the message names the setting
      */
     public Optional<ClusterKeys> open(KnownNodes known) {
         Security security = security();

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Reruns a command that root has started as the server's user, who owns the data directory. Root can read every file,
- * so the command would otherwise miss that user's permission problems.
+ * If root has started a command, runs the command again as the server's user, who owns the data directory. Root can
+ * read every file, so a command that runs as root would not notice that user's permission problems.
  */
 public final class ServersUser {
 

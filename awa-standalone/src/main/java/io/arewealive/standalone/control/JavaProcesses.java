@@ -13,9 +13,9 @@ final class JavaProcesses {
     private JavaProcesses() {}
 
     /**
-     * Returns true if the directory is locked and the process is a JVM other than a standalone server. Both conditions
-     * are checked because a process id left by a crash may have been reused, and attaching to a process that is not a
-     * JVM can terminate that process.
+     * Returns true if the directory is locked and the process is a JVM other than a standalone server. The process id
+     * alone is not enough: it may be left over from a crash, and now belong to another process. Attaching to a process
+     * that is not a JVM can terminate that process.
      */
     static boolean isEmbedded(long pid, Path data) throws IOException {
         try {

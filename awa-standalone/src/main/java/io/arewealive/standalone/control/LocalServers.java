@@ -104,7 +104,9 @@ final class LocalServers {
     private static Optional<String> owner(Path process) {
         try {
             Files.readSymbolicLink(process.resolve("cwd"));
-            return Optional.empty(); // the process is accessible, so it is in a container, starting or exiting
+            // The process is accessible, so permissions are not what hides its data directory. The process is in a
+            // container, or is starting or exiting.
+            return Optional.empty();
         } catch (AccessDeniedException e) {
             return user(process);
         } catch (IOException e) {

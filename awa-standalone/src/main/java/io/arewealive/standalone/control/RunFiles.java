@@ -69,8 +69,8 @@ final class RunFiles {
     }
 
     /**
-     * Writes the file atomically. The temporary file is created with the given mode, so the content is never readable
-     * by other users than the mode allows.
+     * Writes the file atomically. The temporary file has the given mode from its creation, so users whom the mode
+     * excludes can never read the content.
      */
     private void write(Path file, Set<PosixFilePermission> mode, Map<String, String> texts) throws IOException {
         Path temporary = directory.resolve(file.getFileName() + ".new");

@@ -8,8 +8,8 @@ import ch.qos.logback.core.spi.FilterReply;
 
 /**
  * Suppresses JGroups' internal messages below the error level, such as join timeouts and unknown addresses, because AWA
- * reports their consequences itself. JGroups also logs under the names of AWA's subclasses, so AWA's own messages are
- * recognized by their prefix.
+ * reports their consequences itself. The logger name does not identify these messages, because JGroups also logs under
+ * the names of AWA's subclasses. The filter therefore recognizes AWA's own messages by their prefix.
  */
 final class LibraryFilter extends Filter<ILoggingEvent> {
 

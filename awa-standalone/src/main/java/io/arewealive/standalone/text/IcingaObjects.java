@@ -36,8 +36,8 @@ record IcingaObjects(NagiosObjects objects) {
                 "    \"--min-online\" = \"$awa_min_online$\"",
                 "  }",
                 "}",
-                // The cluster host gets these arguments from a separate command, because its services would inherit
-                // host variables.
+                // The cluster host uses a separate check command with these arguments. If the arguments were host
+                // variables, the host's services would inherit them.
                 "object CheckCommand \"" + objects.command() + "-answers\" {",
                 "  import \"" + objects.command() + "\"",
                 "  arguments += {",
@@ -61,7 +61,7 @@ record IcingaObjects(NagiosObjects objects) {
                 "  check_command = \"" + objects.command() + "-answers\"",
                 "  vars.awa_hosts = \"" + objects.hosts() + "\"",
                 HOST_CONTACTS,
-                "  check_interval = 30s", // fails before the hosts that depend on it reach a hard state
+                "  check_interval = 30s", // the cluster host must fail before its dependent hosts reach a hard state
                 "  retry_interval = 30s",
                 "}",
                 "object Service \"awa\" {",
@@ -79,7 +79,8 @@ record IcingaObjects(NagiosObjects objects) {
             lines.addAll(dependency(
                     "Host", "awa", "host.check_command == \"" + objects.command() + "\" && host.vars.awa_node"));
         }
-        // Each object gets one dependency, because Icinga 2.12 and 2.13 treat several as redundant.
+        // Give each object only one dependency. Icinga 2.12 and 2.13 treat multiple dependencies of an object as
+        // redundant.
         lines.addAll(dependency(
                 "Service", "awa", "host.name == \"" + objects.clusterHost() + "\" && service.name == \"awa\""));
         if (!objects.checks().isEmpty()) {
@@ -89,8 +90,9 @@ record IcingaObjects(NagiosObjects objects) {
     }
 
     /**
-     * Returns the checks of services, jobs and packages. Icinga filters states per notification, not per service, so it
-     * cannot mute UNKNOWN for these checks alone. Instead, they depend on a quorum check that sends no notifications.
+     * Returns the checks of services, jobs and packages, and a quorum check that sends no notifications. The other
+     * checks depend on the quorum check, which mutes them while there is no quorum. Their UNKNOWN state cannot be muted
+     * directly, because Icinga filters states per notification, not per service.
      */
     private List<String> objectChecks() {
         List<String> lines = new ArrayList<>(service(

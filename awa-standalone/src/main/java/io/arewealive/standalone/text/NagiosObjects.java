@@ -76,8 +76,8 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
     }
 
     /**
-     * Selects the agents to query by default. Permanent nodes come first, and then the nodes are sorted by state,
-     * because the {@link NodeState} constants are ordered by the likelihood of a response.
+     * Selects the agents to query by default. Permanent nodes come first. Within each group, the nodes that are most
+     * likely to respond come first, which is the order of the {@link NodeState} constants.
      */
     private static List<String> defaultAgents(List<NodeStatus> nodes) {
         boolean someSeen = nodes.stream().anyMatch(NagiosObjects::wasSeen);

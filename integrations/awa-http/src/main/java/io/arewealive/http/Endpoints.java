@@ -53,7 +53,8 @@ final class Endpoints implements StatusHandler {
      * cluster does.
      */
     private Response page(Request request) {
-        LocalState state = awa.localState(); // read first, so that the status is at most as old as reported
+        // Read the local state before the status, so that the status is never older than the reported age.
+        LocalState state = awa.localState();
         ClusterStatus status = awa.status();
         StatusPage.Rendered rendered = page.render(status, state);
         boolean isKnown = request.header("If-None-Match")

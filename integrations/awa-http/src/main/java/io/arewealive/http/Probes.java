@@ -106,8 +106,9 @@ record Probes(Awa awa) {
     }
 
     /**
-     * Answers whether the package runs on this node. The package's leadership is checked as well as the status, because
-     * after a process pause the status still names this node although another node has taken over.
+     * Answers whether the package runs on this node. The status must name this node, and this node must hold the
+     * package's leadership. The status alone is not enough: after a process pause, it can still name this node although
+     * another node has taken over.
      */
     private Response runningPackage(String name) {
         ClusterStatus status = awa.status();

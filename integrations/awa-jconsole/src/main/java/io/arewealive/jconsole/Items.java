@@ -30,7 +30,7 @@ final class Items {
         return get(name, String.class);
     }
 
-    /** Returns a list of strings, separated by commas. */
+    /** Returns the elements of a string array as one comma-separated string. */
     String texts(String name) {
         return String.join(", ", get(name, String[].class));
     }

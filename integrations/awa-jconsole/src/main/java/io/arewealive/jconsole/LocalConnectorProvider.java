@@ -19,7 +19,7 @@ public final class LocalConnectorProvider implements JMXConnectorProvider {
 
     private static final String PROTOCOL = "awa";
 
-    /** The address that stands for the connection in the environment variables. */
+    /** The placeholder address that JConsole connects to. The real address is in {@link #URL_VARIABLE}. */
     public static final String URL = "service:jmx:" + PROTOCOL + "://127.0.0.1";
 
     /** The environment variable with the JMX service URL of the node. */

@@ -12,9 +12,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks the lock and leadership leases of killed nodes, and revokes them when the test clock passes their expiry.
- * Leases normally follow the monotonic clock, which a test cannot advance without making every node appear suspended.
- * Revoking these leases early is safe, because no running node relies on them. Not thread-safe.
+ * Tracks the lock and leadership leases of killed nodes, and revokes each lease when the test clock passes its expiry
+ * time.
+ *
+ * <p>Advancing the test clock does not expire a lease by itself, because leases follow the monotonic clock. A test
+ * cannot advance that clock, because every node would then appear to have been suspended. Revoking the leases early is
+ * safe, because no running node relies on them. Not thread-safe.
  */
 final class AbandonedLeases {
 

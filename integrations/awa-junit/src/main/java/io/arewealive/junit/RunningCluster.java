@@ -95,7 +95,8 @@ final class RunningCluster {
     }
 
     synchronized void advanceClock(Duration time) {
-        evaluateSchedules(); // a newly registered job must be scheduled from the time before the jump
+        // Evaluate the schedules before the clock jumps, so that a newly registered job is scheduled from the old time.
+        evaluateSchedules();
         clock.advance(time);
         // Ping again, because a ping that was in flight during the jump has measured a false clock offset.
         running.values().forEach(awa -> awa.refreshStatus(PING_TIMEOUT));

@@ -27,8 +27,8 @@ final class AwaLock extends AbstractSimpleLock {
 
     /**
      * Waits for the node's first join, and returns the configuration with its deadlines postponed by the time waited.
-     * Returns empty if the lock was held during the wait, because the caller would have skipped its task if it had not
-     * waited.
+     * Returns empty if the lock was held at some point during the wait. Without the wait, the caller would have found
+     * the lock taken and skipped its task.
      */
     static Optional<LockConfiguration> afterFirstJoin(Failover failover, LockConfiguration configuration) {
         long startNanos = System.nanoTime();

@@ -13,15 +13,17 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * LockProvider provider = AwaLockProvider.strict(awa.failover());
  * }</pre>
  *
- * <p>Prefer {@link #strict}, which throws an exception if the cluster cannot decide. A provider that is created with the constructor logs a warning
- * and returns an empty result instead, so ShedLock skips the task as if another instance were running it.
+ * <p>Prefer {@link #strict}, which throws an exception if the cluster cannot decide whether to grant a lock. A provider
+ * that is created with the constructor logs a warning and returns an empty result instead, so ShedLock skips the task
+ * as if another instance were running it. The cluster cannot decide if it has no quorum. It also cannot decide on a
+ * lock of more than 24 h while any node runs a version that does not support such locks.
  *
- * <p>At startup, both variants {@linkplain Failover#awaitFirstJoin wait for the node to join its cluster}. That wait does not count toward
- * {@code lockAtMostFor} or {@code lockAtLeastFor}. If another instance has held the lock during the wait, the result is empty.
+ * <p>At startup, both variants {@linkplain Failover#awaitFirstJoin wait for the node to join its cluster}. That wait
+ * does not count toward {@code lockAtMostFor} or {@code lockAtLeastFor}. If another instance has held the lock during
+ * the wait, the result is empty.
  *
- * <p>A name that {@link Failover#isName} rejects is shortened and gets a hash. A {@code lockAtMostFor} below 1 s counts as 1 s; more than
- * 100 years causes an {@link IllegalArgumentException}. The cluster cannot decide without a quorum, or on a lock of more than 24 h while a node
- * runs a version that does not support it.
+ * <p>A name that {@link Failover#isName} rejects is shortened and gets a hash. A {@code lockAtMostFor} below 1 s counts
+ * as 1 s; more than 100 years causes an {@link IllegalArgumentException}.
  *
  * @param failover the result of {@code awa.failover()}
  */

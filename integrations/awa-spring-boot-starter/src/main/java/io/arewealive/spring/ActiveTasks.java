@@ -186,9 +186,9 @@ final class ActiveTasks {
     }
 
     /**
-     * Withdraws this instance's candidacies, so that another instance makes the calls now that Spring's scheduler has
-     * stopped. If this instance is the only candidate for a {@link LeaderOnly} leadership, it stays the leader for the
-     * tasks that are still finishing.
+     * Withdraws this instance's candidacies, so that another instance takes over the {@link LeaderOnly} calls. Spring's
+     * scheduler has already stopped on this instance. A {@code LeaderOnly} leadership is kept if this instance is its
+     * only candidate, because tasks that are still finishing may need it.
      */
     private void handOver() {
         endCandidacies(whileLeader);
@@ -207,9 +207,11 @@ final class ActiveTasks {
     }
 
     /**
-     * Called when a restarted context replaces this object. Withdraws the candidacies of the leader tasks, and prevents
-     * this object from closing any leadership later. If a call has outlasted the stop, its {@link Leadership} object is
-     * still open, and the new tasks receive the same object.
+     * Called when the context has restarted and a new {@code ActiveTasks} replaces this object. Withdraws the
+     * candidacies of the leader tasks, and prevents this object from closing any leadership later.
+     *
+     * <p>A call that was running when the context stopped may still be running. Its {@link Leadership} is then still
+     * open, and the new tasks receive the same {@code Leadership}, so this object must not close it.
      */
     synchronized void replace() {
         endCandidacies(whileLeader);
@@ -265,9 +267,9 @@ final class ActiveTasks {
         Leadership leadership = leadership(name);
         Duration stopTimeout = phaseTimeout(environment);
         leadership.setStopTimeout(stopTimeout);
-        // Delay a handover until the running @LeaderOnly calls of this leadership have returned, at most for the stop
-        // timeout. A leader task can cause a handover, and the next leader must not call such a method while a call is
-        // still running here.
+        // Delay a handover of this leadership until its running @LeaderOnly calls have returned, but no longer than the
+        // stop timeout. A leader task can cause a handover at any time. The next leader must not call a @LeaderOnly
+        // method while a call is still running on this instance.
         leadership.addListener((isLeader, token) -> {
             if (!isLeader) {
                 leaderCalls.awaitEnd(name, stopTimeout);

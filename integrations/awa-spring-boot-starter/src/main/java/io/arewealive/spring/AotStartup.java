@@ -12,9 +12,9 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Compares the settings at startup with the settings of the Spring AOT build, which has fixed the set of beans. Removes
- * the beans of the node and the status page if these features are now turned off, and warns about every other
- * difference. Never fails the startup.
+ * Compares the settings at startup with the settings of the Spring AOT build. The set of beans was determined at build
+ * time, so it does not follow changed settings. If the node or the status page is now turned off, this class removes
+ * the corresponding beans. Every other difference causes a warning. Never fails the startup.
  */
 final class AotStartup implements BeanFactoryPostProcessor {
 

@@ -53,8 +53,8 @@ public final class AwaAutoConfiguration {
         }
         Awa node = new NodeStarter(environment, dataSources)
                 .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
-        // Finish programmatically registered jobs and leader tasks only when the context is closed, not when it is
-        // stopped, because nothing would register them again after a restart.
+        // Stop the programmatically registered jobs and leader tasks only when the context is closed. If the context is
+        // merely stopped, keep them, because nothing would register them again after a restart.
         context.addApplicationListener(event -> {
             if (event instanceof ContextClosedEvent && event.getSource().equals(context)) {
                 shutdown.finish(

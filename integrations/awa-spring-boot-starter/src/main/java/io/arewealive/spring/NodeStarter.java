@@ -55,8 +55,8 @@ final class NodeStarter {
         if (launch == Launch.TRAINING) {
             return startIdle();
         }
-        // Treat a test context with customizers like test code, which uses the DataSource, because a customizer may
-        // rely on the database.
+        // If a test context has customizers, launch it as TEST_CODE, so that the node uses the DataSource. A customizer
+        // may rely on the database.
         AwaBuilder builder =
                 builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
         if (launch == Launch.APPLICATION) {
@@ -136,7 +136,9 @@ final class NodeStarter {
             leaveNoTraces(builder);
         }
         if (launch == Launch.TRAINING) {
-            return builder; // without a start mode, the node loads its classes and does no work
+            // Do not configure how the node bootstraps or joins a cluster. The node then loads its classes but does no
+            // work.
+            return builder;
         }
         chooseCluster(builder.failFast(), launch);
         for (String key : List.of(STORE, TIE_BREAKER, FORMER_TIE_BREAKER)) {

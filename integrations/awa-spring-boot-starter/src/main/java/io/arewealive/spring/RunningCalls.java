@@ -23,8 +23,9 @@ final class RunningCalls {
     }
 
     /**
-     * Runs the call, unless the shutdown has begun and all calls from before the shutdown have returned. While such an
-     * earlier call is running, a new call may be part of it, even on another thread.
+     * Runs the call, or skips it during the shutdown. A call is skipped only once all calls that started before the
+     * shutdown have returned. Until then, the new call may be part of one of those calls, even if it runs on another
+     * thread.
      */
     <E extends Throwable> void run(String name, Call<E> call) throws E {
         runEvenIfClosed(name, () -> {

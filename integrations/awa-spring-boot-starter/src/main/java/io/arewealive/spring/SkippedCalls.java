@@ -17,14 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Reports {@link LeaderOnly} methods that this instance skips and the leader does not execute either. After a skipped
- * call, this class polls the leader until the leader has executed the method once. Nothing is stored in the cluster.
- * Thread-safe.
+ * Reports {@link LeaderOnly} methods that no instance executes: this instance skips them, and the leader does not
+ * execute them either. After a skipped call, this class polls the leader until the leader has executed the method once.
+ * Nothing is stored in the cluster. Thread-safe.
  */
 final class SkippedCalls {
     /**
-     * The request topic on which every instance with {@link LeaderOnly} methods answers. An answer distinguishes a
-     * leader that lacks a particular method from a leader that runs an earlier AWA version.
+     * The request topic on which every instance with {@link LeaderOnly} methods answers. It is queried if the leader
+     * refuses a request on a method's own topic. If the leader answers here, it lacks that method. If not, it may run
+     * an earlier AWA version.
      */
     private static final String TOPIC = "awa.leader-only";
 
@@ -107,7 +108,8 @@ final class SkippedCalls {
     private void askWhileInDoubt() {
         try {
             while (continuesAsking()) {
-                Thread.sleep(INTERVAL.toMillis()); // the leader usually makes the same call at about the same time
+                // Wait before asking, because the leader usually makes the same call at about the same time.
+                Thread.sleep(INTERVAL.toMillis());
                 for (Calls calls : methods.values()) {
                     calls.askLeader();
                 }

@@ -84,8 +84,8 @@ final class TaskLifecycle
 
     @Override
     public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
-        // Ignore the ready events of child contexts, which also arrive here. The exception is a context that Spring
-        // Boot has not started, because such a context gets no ready event of its own.
+        // The ready events of child contexts also arrive here. Ignore them if Spring Boot has started this context. If
+        // Spring Boot has not started it, accept them, because this context then gets no ready event of its own.
         if (!event.getApplicationContext().getBeanFactory().equals(beans)
                 && beans.containsSingleton("springApplicationArguments")) {
             return;

@@ -134,8 +134,9 @@ record TaskMethod<A extends Annotation>(Supplier<Object> bean, Class<?> type, Me
     }
 
     /**
-     * Returns true if the bean instance has been replaced. The second lookup rules out prototype beans, which are a new
-     * instance on every lookup.
+     * Returns true if the bean instance has been replaced. The bean is looked up twice, and both lookups must return
+     * the same new instance. Otherwise a prototype bean, which is a new instance on every lookup, would always count as
+     * replaced.
      */
     @SuppressWarnings("ReferenceEquality") // a new instance is a replacement even if it is equal
     private boolean isReplaced(Object target) {

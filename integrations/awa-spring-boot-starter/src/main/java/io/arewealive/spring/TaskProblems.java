@@ -30,7 +30,10 @@ final class TaskProblems {
         return "method " + method.getDeclaringClass().getSimpleName() + "." + method.getName();
     }
 
-    /** Returns a problem for each other annotation that defeats the method's AWA annotation. */
+    /**
+     * Returns a problem for each annotation, such as {@code @Async}, that keeps the method's AWA annotation from
+     * working as intended.
+     */
     static List<Problem> ofAnnotations(TaskMethod<?> task) {
         Method method = task.method();
         List<Problem> problems = new ArrayList<>();

@@ -62,7 +62,7 @@ final class TaskWarnings {
         try {
             return DurationStyle.detectAndParse(interval, unit.toChronoUnit()).compareTo(LONG_INTERVAL) >= 0;
         } catch (IllegalArgumentException e) {
-            return true; // only Spring's scheduler can parse composite durations such as 1h30m
+            return true; // Assume a long interval. Only Spring's scheduler can parse composite durations such as 1h30m.
         }
     }
 }

@@ -70,8 +70,9 @@ final class VariableSpelling {
     }
 
     /**
-     * Returns the variable names for a key. For a setting family, each contiguous sequence of the written variable's
-     * inner words is tried as the member name.
+     * Returns the variable names that could set a key. A fixed key has one name. The key of a setting family contains a
+     * placeholder, so one name is returned for each way to fill it in. The placeholder is replaced with each sequence
+     * of consecutive words in {@code written}, excluding the first two words and the last word.
      */
     private static List<String> candidates(String key, String written) {
         if (!key.contains(SettingNames.PLACEHOLDER)) {

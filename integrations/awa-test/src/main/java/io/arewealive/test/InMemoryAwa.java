@@ -150,7 +150,8 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Lets another node hold a lock until the result is closed, however far the clock advances.
+     * Simulates another node that holds a lock. The lock is held until the returned registration is closed, and does
+     * not expire when the clock advances.
      *
      * @throws IllegalStateException if the lock is already held
      */

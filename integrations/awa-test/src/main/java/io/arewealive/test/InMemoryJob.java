@@ -38,8 +38,9 @@ final class InMemoryJob {
             Map.of(InMemoryAwa.ID, new JobSnapshot.Member(InMemoryAwa.NODE, NodeState.ONLINE, false));
 
     /**
-     * The simulated monotonic time that each evaluation takes between runs. The rules pause after a write, and that
-     * pause would never be over while the manual clock stands still.
+     * How far the simulated monotonic time advances on each evaluation while the job is not running.
+     * {@link ScheduleRules} pauses after a write. Without this step, that pause would last forever while the manual
+     * clock stands still.
      */
     private static final Duration EVALUATION_TIME = Duration.ofMillis(250);
 

@@ -52,7 +52,7 @@ final class LeaderTaskRunner {
     private void run(long token, Optional<Thread> previous) {
         try {
             if (previous.isPresent()) {
-                TaskThreads.join(previous.get()); // Leadership.resign does not wait for the previous task to exit
+                TaskThreads.join(previous.get()); // wait here, because Leadership.resign does not wait for the task
             }
             task.run(token);
             if (Thread.currentThread().isInterrupted() && node.read(() -> token == currentToken)) {

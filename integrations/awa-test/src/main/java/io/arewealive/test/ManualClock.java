@@ -59,8 +59,8 @@ final class ManualClock implements InstantSource {
     }
 
     /**
-     * Moves the clock forward, but never backward. A job may itself have advanced the clock beyond the target of the
-     * call that runs the job.
+     * Moves the clock forward to the given time, and does nothing if the clock is already past it. That can happen if a
+     * job runs while the test advances the clock, and the job itself advances the clock further.
      */
     private void moveTo(Instant time) {
         if (time.isAfter(now)) {

@@ -84,8 +84,9 @@ final class TaskThreads {
     }
 
     /**
-     * Interrupts the calling thread again if {@link #stop} was called for it. The handling of a lost lock clears the
-     * interrupt status, and must not hide that stop.
+     * Interrupts the calling thread again if {@link #stop} was called for it. When a task has lost its lock,
+     * {@link Locks#endTask} clears the thread's interrupt status. Without this method, the interrupt from {@code stop}
+     * would be lost too.
      */
     void restoreStop() {
         if (stopped.contains(Thread.currentThread())) {

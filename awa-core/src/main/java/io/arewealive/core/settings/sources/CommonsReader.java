@@ -53,7 +53,8 @@ final class CommonsReader {
     Optional<String> valueOf(String name) {
         String variable = "${" + name + "}";
         try {
-            // An immutable configuration does not expose its interpolator, but applies it to default values.
+            // Resolve the variable by passing it as the default value of a missing key. An immutable configuration does
+            // not expose its interpolator, but it does interpolate default values.
             return Optional.ofNullable(root.getString(ABSENT_KEY, variable)).filter(text -> !text.equals(variable));
         } catch (RuntimeException | LinkageError e) {
             // The exception's message is left out, because it may quote a secret.

@@ -102,9 +102,11 @@ final class PropertiesFile {
     }
 
     /**
-     * Warns and returns true if a key is set more than once. The caller uses this method only for keys that appear
-     * solely in alternative spellings, such as {@code AWA_NODE_NAME}. Such duplicates are ignored instead of rejected,
-     * because earlier versions ignored all lines in these spellings and their files must remain valid.
+     * Returns true if a key is set more than once, and adds a warning in that case. The caller then ignores the key.
+     *
+     * <p>This method is called only for keys that the file sets solely in alternative spellings, such as
+     * {@code AWA_NODE_NAME}. Earlier versions ignored all lines in these spellings. A duplicate is therefore not an
+     * error, so that files written for those versions remain valid.
      */
     private boolean isAmbiguous(String key, Map<String, List<String>> texts, Map<String, String> places) {
         boolean isRepeated = texts.getOrDefault(key, List.of()).size() > 1;

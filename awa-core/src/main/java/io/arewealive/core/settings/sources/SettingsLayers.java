@@ -150,8 +150,8 @@ public final class SettingsLayers {
     }
 
     /**
-     * Returns the files of the system directory in descending order of precedence: later names override earlier ones, as is usual for such
-     * directories.
+     * Returns the files of the system directory in descending order of precedence, which is the reverse order of their
+     * names. As is usual for such directories, a file whose name sorts later overrides a file whose name sorts earlier.
      */
     private List<Path> systemFiles() {
         if (!Files.isDirectory(sources.systemDirectory())) {

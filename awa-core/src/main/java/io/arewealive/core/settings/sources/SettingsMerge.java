@@ -73,7 +73,10 @@ public final class SettingsMerge {
         return Catalogue.isSecret(key) || References.isIn(raw(key).orElse(""));
     }
 
-    /** Adds all files that contain secrets, even if another layer overrides the value. */
+    /**
+     * Adds to {@code files} each file that contains the value of a secret setting. A file is added even if another
+     * layer overrides that value.
+     */
     public void noteFilesWithSecrets(SecretFiles files, Path workingDirectory) {
         for (SettingsLayer layer : layers) {
             layer.keys().stream().filter(Catalogue::isSecret).forEach(key -> {

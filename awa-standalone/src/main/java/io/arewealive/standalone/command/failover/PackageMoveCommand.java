@@ -94,12 +94,13 @@ final class PackageMoveCommand extends PackageChangeCommand {
     }
 
     /**
-     * Restores the binding and the ban that existed before the move. Unbinds the package first, because the move that
-     * restores the previous binding may be refused now.
+     * Cancels a move by restoring the package's previous binding, and its previous ban from the target node. Restoring
+     * a binding is itself a move, which may be refused. The package is therefore unbound first, so that it does not
+     * stay bound to the target in that case.
      */
     private void cancel(Server server, DesiredPackageState previous, String target, Duration timeout) {
         if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {
-            return; // keep the binding of a later move
+            return; // a later move has bound the package to another node, so keep that binding
         }
         List<PackageChange> changes = new ArrayList<>(List.of(PackageChange.unbind(name())));
         previous.move().ifPresent(bound -> changes.add(PackageChange.move(name(), bound)));

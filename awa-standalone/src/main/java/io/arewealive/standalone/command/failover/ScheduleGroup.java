@@ -71,7 +71,7 @@ public final class ScheduleGroup extends Group {
                                 JsonText.list("schedules", ScheduleStatus.COLUMNS, all))
                         .addAll(Json.createObjectBuilder(JsonText.list("jobs", JobStatus.COLUMNS, status.jobs())))
                         .build()));
-            } else if (status.jobs().isEmpty()) { // an older node reports only the last runs
+            } else if (status.jobs().isEmpty()) { // an older node reports no jobs, only their last runs
                 shell().print(SectionTable.lines(Section.SCHEDULES, all, usesColors()));
             } else {
                 shell().print(SectionTable.lines(Section.JOBS, status.jobs(), usesColors()));

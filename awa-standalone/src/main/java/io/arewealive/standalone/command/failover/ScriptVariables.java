@@ -170,8 +170,9 @@ public final class ScriptVariables {
     }
 
     /**
-     * Returns the value of a variable, and replaces an unrecognized value of a yes/no variable with {@code no} and a
-     * warning. Scripts may answer with their own words, such as {@code manual}, and only a clear yes turns a flag on.
+     * Like {@link #find}, but also checks the values of yes/no variables. An unrecognized value causes a warning and is
+     * returned as {@code no}. Scripts may answer with their own words, such as {@code manual}, and only a clear yes
+     * turns a flag on.
      */
     private Optional<String> findWithFlags(String variable) {
         return find(variable).map(value -> {
@@ -189,7 +190,8 @@ public final class ScriptVariables {
     /** Returns the value of a variable. For a script, the value is the first line that {@code echo VARIABLE} prints. */
     private Optional<String> find(String variable) {
         if (!settings.isEmpty() && variable.equals(ControlFile.FENCE)) {
-            return settings.containsKey(variable) ? Optional.of("yes") : Optional.empty(); // fence= holds a command
+            // In a control file, the value of fence= is a command, so any value counts as yes.
+            return settings.containsKey(variable) ? Optional.of("yes") : Optional.empty();
         }
         if (!settings.isEmpty()) {
             return Optional.ofNullable(settings.get(variable))

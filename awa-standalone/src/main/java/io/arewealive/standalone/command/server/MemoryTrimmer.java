@@ -12,13 +12,16 @@ import java.util.function.Predicate;
 /**
  * Returns unused heap memory to the operating system, on thread {@code awa-memory-trimmer}.
  *
- * <p>The serial collector shrinks the heap only during a full collection, which may never happen on an idle server. Until the first run,
- * the heap grows in large steps, as configured by the launch script: otherwise a start, or a join that fetches many changes, would cause
- * one full collection after the other. From then on, little free memory is kept.
+ * <p>The serial collector shrinks the heap only during a full collection, which may never happen on an idle server.
+ * This class therefore requests full collections.
  *
- * <p>A full collection stops all threads. On an overloaded machine, the pause can last long enough for the node to lose its leases, so the
- * collection is postponed until the process gets enough CPU time. A container's CPU limit never goes away, so a longer pause is accepted after
- * five minutes.
+ * <p>The launch script makes the heap grow in large steps. Otherwise startup, or a join that fetches many changes,
+ * would cause one full collection after another. On its first run, this class changes those JVM options so that the
+ * heap keeps little free memory.
+ *
+ * <p>A full collection stops all threads. On an overloaded machine, the pause can last long enough for the node to lose
+ * its leases, so the collection is postponed until the process gets enough CPU time. In a container with a CPU limit
+ * that may never happen, so a longer pause is accepted after five minutes.
  */
 final class MemoryTrimmer implements AutoCloseable {
 
@@ -32,7 +35,10 @@ final class MemoryTrimmer implements AutoCloseable {
 
     private static final Duration MAX_PAUSE = Duration.ofMillis(150);
 
-    /** The longest pause after {@link #PATIENT_ATTEMPTS} postponements. It is well below the shortest default lease of two seconds. */
+    /**
+     * The longest collection pause that is accepted once a collection has been postponed {@link #PATIENT_ATTEMPTS}
+     * times. It is well below the shortest default lease of two seconds.
+     */
     private static final Duration MAX_LATE_PAUSE = Duration.ofMillis(300);
 
     private static final int PATIENT_ATTEMPTS = 15;
@@ -89,14 +95,21 @@ final class MemoryTrimmer implements AutoCloseable {
         }
     }
 
-    /** Replaces the value that the launch script has set; a value set by the operator remains. */
+    /**
+     * Sets a JVM option to {@code later} if the option still has the launch script's value. A different value was set
+     * by the operator, and is kept.
+     */
     private static void replace(HotSpotDiagnosticMXBean machine, String option, String launcherValue, String later) {
         if (machine.getVMOption(option).getValue().equals(launcherValue)) {
             machine.setVMOption(option, later);
         }
     }
 
-    /** Runs a full collection if the heap has grown beyond its minimum size and the machine is not overloaded. */
+    /**
+     * Runs a full collection if the heap exceeds its minimum size and has grown by more than
+     * {@link #MIN_GROWTH_PERCENT} percent since it was last trimmed. The collection is postponed if the machine is
+     * overloaded.
+     */
     Result trim(long minHeapBytes) {
         long heapBytes = Runtime.getRuntime().totalMemory();
         if (heapBytes <= minHeapBytes || heapBytes * 100 <= lastHeapBytes * (100 + MIN_GROWTH_PERCENT)) {
@@ -113,8 +126,11 @@ final class MemoryTrimmer implements AutoCloseable {
     }
 
     /**
-     * Spends the CPU time of a collection without stopping other threads, and returns whether that exceeds the limit. The load average would not
-     * do: it lags by a minute, and does not reflect the limits of a container.
+     * Returns true if a full collection would probably take longer than the limit. To find out, this method spins until
+     * it has used {@link #TRIAL_CPU_TIME} of CPU time, and measures the elapsed time. Unlike a collection, this trial
+     * does not stop other threads.
+     *
+     * <p>The load average is not used, because it lags by a minute and does not reflect the limits of a container.
      */
     private static boolean trialTakesLongerThan(Duration limit) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();

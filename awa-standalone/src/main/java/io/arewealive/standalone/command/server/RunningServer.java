@@ -106,7 +106,7 @@ final class RunningServer {
             trimmer.close();
             threads.close();
             stderr.close();
-            stop.done(); // do not wait: a thread that still writes to stderr may block forever
+            stop.done(); // do not wait for other threads: a thread that still writes to stderr may block forever
         }
     }
 
@@ -131,8 +131,9 @@ final class RunningServer {
     }
 
     /**
-     * Transfers root's files in the data directory to the directory's owner. This runs periodically and at shutdown, so
-     * that a server started as root by mistake does not lock out the server's user, no matter how the process exits.
+     * Gives the files that root owns in the data directory to the directory's owner. Otherwise a server that was
+     * started as root by mistake would leave files that lock out the server's user. This method runs at shutdown, and
+     * also periodically in case the process does not exit cleanly.
      */
     private void transferToOwner() {
         if (!setting("awa.data").equals(MEMORY)) {

@@ -9,8 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Triggers the shutdown of a server on SIGTERM or SIGINT, which may arrive at any time during startup too, or when the
- * parent process has exited. The process exits when the server has stopped. Thread-safe.
+ * Triggers the shutdown of a server on SIGTERM or SIGINT, or when the parent process has exited. A signal may arrive at
+ * any time, even during startup. The process exits when the server has stopped. Thread-safe.
  */
 public final class StopTrigger {
 
@@ -91,7 +91,9 @@ public final class StopTrigger {
         try {
             boolean inTime = done.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     || done.await(extraTime.toMillis(), TimeUnit.MILLISECONDS);
-            if (inTime || !isServing) { // startup can be aborted anywhere: no client depends on it yet
+            // If the server is still starting, exit as for a clean stop even after the timeout. Startup can be aborted
+            // at any point, because no client depends on the server yet.
+            if (inTime || !isServing) {
                 Runtime.getRuntime().halt(Exit.DONE);
             }
         } catch (InterruptedException e) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 public final class ChangesCommand extends ServerCommand {
 
     private static final int BATCH = 1_000;
-    private static final String NUMBERED = "number"; // the command may have changed any kind of record
+    private static final String NUMBERED = "number"; // a neutral term: the command may change any kind of record
     private static final long POLL_MILLIS = 300;
 
     @Option(names = "--since", paramLabel = "V", description = "Show only changes after version V.")

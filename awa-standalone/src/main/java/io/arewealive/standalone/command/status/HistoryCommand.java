@@ -93,7 +93,7 @@ public final class HistoryCommand extends ServerCommand {
 
     /**
      * Returns the placements of all packages or, if a name is given, of the package or leadership with that name.
-     * Leaderships are shown only by name, because applications may create many.
+     * Without a name, no leaderships are returned, because applications may create many of them.
      */
     private List<CurrentPlacement> placements(ClusterStatus status) {
         List<CurrentPlacement> packages = status.sections().of(Section.PACKAGES).stream()

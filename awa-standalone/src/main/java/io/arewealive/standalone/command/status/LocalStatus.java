@@ -17,7 +17,10 @@ import java.util.function.Supplier;
  */
 final class LocalStatus {
 
-    /** Four times as long as it takes to connect to a healthy server that is not busy. */
+    /**
+     * The time allowed for connecting. It is four times as long as connecting to a healthy server takes, if that server
+     * is not busy.
+     */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final Duration statusTimeout;

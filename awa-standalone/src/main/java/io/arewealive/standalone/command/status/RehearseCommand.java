@@ -43,9 +43,9 @@ public final class RehearseCommand extends StatusQueryCommand {
     private record Loss(String kind, String name, List<String> nodes, boolean canWrite, List<String> dependsOn) {}
 
     /**
-     * A leadership that a lost node holds, and that would therefore move.
+     * A leadership that would move because its leader is a lost node.
      *
-     * @param successors the nodes of which one would take over
+     * @param successors the nodes that could take over; one of them would become the leader
      */
     private record Move(String name, String from, List<String> successors) {}
 

@@ -73,8 +73,8 @@ final class EventCache {
     }
 
     /**
-     * Appends the new events to the cache. Returns false without reading if they do not continue the cached events or
-     * exceed one batch.
+     * Reads the new events, appends them to the cache, and returns true. Returns false without reading anything if the
+     * new events would not follow on from the cached events, or if there is more than one batch of them.
      */
     private boolean readNewer(long last) {
         if (oldest.isEmpty() || last < newestNumber || last - newestNumber > BATCH) {
@@ -153,7 +153,8 @@ final class EventCache {
         long before = oldestNumber();
         long after = Math.max(0, before - 1 - BATCH);
         List<Event> batch = stored.since(EventStream.CLUSTER, after, (int) (before - 1 - after)).stream()
-                .dropWhile(event -> event.type() == EventType.RESYNC) // marks a gap that a later read may fill
+                // Drop leading RESYNC events. They mark a gap that a later read may fill.
+                .dropWhile(event -> event.type() == EventType.RESYNC)
                 .filter(event -> event.number() < before)
                 .toList();
         for (int i = batch.size() - 1; i >= 0 && forAvailability.size() < MAX_FOR_AVAILABILITY; i--) {

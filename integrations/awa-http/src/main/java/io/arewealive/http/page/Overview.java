@@ -25,7 +25,7 @@ final class Overview {
                 .filter(problem -> problem.severity() != Severity.INFO)
                 .count();
         if (problems > 1) {
-            long notices = status.problems().size() - problems; // notices share the list with problems
+            long notices = status.problems().size() - problems; // notices are problems with severity INFO
             about.text(" · " + problems + " problems"
                     + (notices == 0 ? "" : " and " + notices + (notices == 1 ? " notice" : " notices")));
         }

@@ -70,8 +70,8 @@ final class PastReader {
     }
 
     /**
-     * Builds the history from the cached events. Without a quorum no cluster events are published, so the node's local
-     * events continue the list after the last cluster event.
+     * Builds the history from the cached events. Without a quorum, no cluster events are published. In that case, the
+     * list also includes the node's local events that are newer than the last cluster event.
      */
     private Past derive(ClusterStatus status, long localNumber) {
         List<Event> agreed = cache.latest();

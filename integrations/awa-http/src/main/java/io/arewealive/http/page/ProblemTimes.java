@@ -22,7 +22,9 @@ final class ProblemTimes {
         status.nodes().stream()
                 .filter(node -> node.state() != NodeState.ONLINE)
                 .forEach(node -> bySubject.put(node.name(), node.since()));
-        bySubject.putAll(past.jobAlerts()); // a job's last run shows only its latest failure, not the first
+        // For a failing job, use the time of its alert. The job's last run shows only the latest failure, not the
+        // first.
+        bySubject.putAll(past.jobAlerts());
         var sections = status.sections();
         sections.of(Section.PACKAGES)
                 .forEach(each ->

@@ -6,8 +6,8 @@ import org.apache.hc.core5.http.impl.io.DefaultHttpRequestParserFactory;
 import org.apache.hc.core5.util.VersionInfo;
 
 /**
- * Checks the Apache HttpCore version on the class path, which is chosen by the application. The check tries the newest
- * HttpCore feature that the web server needs.
+ * Checks the Apache HttpCore version on the class path; the application chooses that version. The check tests for the
+ * newest HttpCore feature that the web server needs.
  */
 final class HttpCoreVersion {
 

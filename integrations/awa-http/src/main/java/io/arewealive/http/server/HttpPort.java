@@ -121,8 +121,8 @@ final class HttpPort {
 
     /**
      * Returns true if the bind failed because the port is in use. The C library may translate the error message, so
-     * this method also tries to bind a free port on the same address. If that succeeds, an unprivileged port can only
-     * have failed because it is in use.
+     * this method also tries to bind a free port on the same address. If that bind succeeds, the address is usable. If
+     * the configured port also needs no privileges, the only remaining cause is that the port is in use.
      */
     private boolean isInUse(String message) {
         if (message.contains("in use")) {

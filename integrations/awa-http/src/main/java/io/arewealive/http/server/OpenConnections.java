@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Enforces the {@link ConnectionLimits}. A new connection is never refused. At the connection limit, it evicts a
- * connection from the client address that has the most connections, choosing the connection that has gone longest
- * without a response. Slow clients therefore evict only their own connections. Thread-safe.
+ * Enforces the {@link ConnectionLimits}. A new connection is never refused. At the connection limit, an existing
+ * connection is closed instead. It is taken from the client address with the most connections, and is the one that has
+ * gone longest without a response. Slow clients therefore evict only their own connections. Thread-safe.
  */
 final class OpenConnections {
 

@@ -56,8 +56,9 @@ final class WebServer implements AutoCloseable {
     }
 
     /**
-     * Handles a rejected task by waiting for a free worker. The wait is short, because all workers are busy only until
-     * the worker of the just evicted connection notices that its socket is closed.
+     * Handles a rejected task by waiting for a free worker. All workers are busy only just after a connection was
+     * evicted. The wait is therefore short: that connection's worker becomes free as soon as it notices that its socket
+     * is closed.
      */
     private static void awaitFreeThread(Runnable task, ThreadPoolExecutor workers) {
         try {
