@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * The MBean that summarizes the cluster's health, for a quick check and for simple monitoring plugins. Its attributes
- * are only numbers, booleans and strings. Its name omits the node name, so it stays the same across deployments.
+ * are only numbers, booleans, strings and string arrays. Its name omits the node name, so it stays the same across
+ * deployments.
  */
 final class HealthBean {
     private static final int MAX_SUBJECTS = 1000;

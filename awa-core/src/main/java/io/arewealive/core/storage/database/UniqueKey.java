@@ -29,7 +29,7 @@ public record UniqueKey(TableName table, List<String> columns) {
 
     /**
      * Throws if the key is known to be missing. The check passes if the metadata is unreadable or does not list the
-     * table, because that proves nothing.
+     * table, because that proves nothing. On PostgreSQL, however, a missing table causes an {@link SQLException}.
      */
     public void require(LimitedConnection connection) throws SQLException {
         if (isMissing(connection)) {

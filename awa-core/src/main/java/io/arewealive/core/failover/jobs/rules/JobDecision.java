@@ -39,7 +39,10 @@ public sealed interface JobDecision {
     /** Interrupts the run of a job. */
     record Interrupt(String name, Interruption cause) implements JobDecision {}
 
-    /** Reports when a job that this node has registered runs next. {@code next} is empty if the job is paused. */
+    /**
+     * Reports when a job that this node has registered runs next. {@code next} is empty if the job is paused and no
+     * requested run is pending.
+     */
     record Announce(String name, String schedule, Optional<Instant> next) implements JobDecision {}
 
     /** Reports that the due times of a job cannot be determined. */
