@@ -1,4 +1,6 @@
-/** The implementation of {@code io.arewealive.api}. It is open because JGroups and JPA access its classes by reflection. */
+/**
+ * The implementation of {@code io.arewealive.api}. It is open because JGroups and JPA access its classes by reflection.
+ */
 // JGroups declares only its module name, awa-test is built later, and extensions of the former type are loaded, too.
 @SuppressWarnings({"requires-automatic", "module", "deprecation"})
 open module io.arewealive.core {

@@ -69,20 +69,21 @@ public interface Awa extends Cluster, AutoCloseable {
     NodeId id();
 
     /**
-     * Returns this node's own lifecycle state, for liveness and readiness probes: whether the node has joined or is stopping, and whether
-     * its main loop is working. Never blocks.
+     * Returns this node's own lifecycle state, for liveness and readiness probes: whether the node has joined or is
+     * stopping, and whether its main loop is working. Never blocks.
      */
     default LocalState localState() {
         return new LocalState(status().synced() ? LocalState.Phase.RUNNING : LocalState.Phase.JOINING);
     }
 
     /**
-     * Returns whether this node started without the cluster's data and is not yet ready to replace another node. Let a readiness probe fail
-     * while this method returns true, so that a rolling update does not stop the next node too early. Never blocks.
+     * Returns whether this node started without the cluster's data and is not yet ready to replace another node. Let a
+     * readiness probe fail while this method returns true, so that a rolling update does not stop the next node too
+     * early. Never blocks.
      *
-     * <p>The result becomes false once the node has caught up and has become a voter. A node that is not made a voter waits 10 s for a
-     * vote. The result also becomes false after five minutes without a response from any node that has a quorum, so that a broken cluster
-     * does not take the service down. Once false, it stays false.
+     * <p>The result becomes false once the node has caught up and has become a voter. A node that is not made a voter
+     * waits 10 s for a vote. The result also becomes false after five minutes without a response from any node that has
+     * a quorum, so that a broken cluster does not take the service down. Once false, it stays false.
      */
     default boolean awaitsFirstJoin() {
         return false;
@@ -107,7 +108,8 @@ public interface Awa extends Cluster, AutoCloseable {
     }
 
     /**
-     * Makes this node a candidate in the leader election with this name. Use {@link Leadership#whileLeader} to run a task on the leader.
+     * Makes this node a candidate in the leader election with this name. Use {@link Leadership#whileLeader} to run a
+     * task on the leader.
      *
      * @see Failover#leadership(String, LeadershipOptions)
      */
@@ -116,7 +118,8 @@ public interface Awa extends Cluster, AutoCloseable {
     }
 
     /**
-     * Makes this node a candidate in a leader election, with a priority or other {@linkplain LeadershipOptions options}.
+     * Makes this node a candidate in a leader election, with a priority or other
+     * {@linkplain LeadershipOptions options}.
      *
      * @see Failover#leadership(String, LeadershipOptions)
      */
@@ -125,7 +128,8 @@ public interface Awa extends Cluster, AutoCloseable {
     }
 
     /**
-     * Acquires a distributed lock if it is free. The lock expires after {@code atMost} unless it is released or extended first.
+     * Acquires a distributed lock if it is free. The lock expires after {@code atMost} unless it is released or
+     * extended first.
      *
      * @see Failover#tryLock
      */
@@ -143,8 +147,8 @@ public interface Awa extends Cluster, AutoCloseable {
     }
 
     /**
-     * Runs a task under a distributed lock if the lock is free, and returns whether the task ran. The lock is renewed while the task runs,
-     * and released afterward.
+     * Runs a task under a distributed lock if the lock is free, and returns whether the task ran. The lock is renewed
+     * while the task runs, and released afterward.
      *
      * @see Failover#tryRun
      */
@@ -186,7 +190,8 @@ public interface Awa extends Cluster, AutoCloseable {
      * Rotates the TLS keys of all nodes while the cluster keeps running. All nodes must be online.
      *
      * @return a human-readable report
-     * @throws IllegalStateException if the keys cannot be rotated now; the message gives the reason and says what has already changed
+     * @throws IllegalStateException if the keys cannot be rotated now; the message gives the reason and says what has
+     *     already changed
      */
     default String renewKeys() throws InterruptedException {
         throw new UnsupportedOperationException("this node does not support the renewal of keys");
@@ -200,7 +205,9 @@ public interface Awa extends Cluster, AutoCloseable {
     /** Adds a listener for the given streams, starting with the next event. */
     void addListener(AwaListener listener, Set<EventStream> streams);
 
-    /** Removes a listener. It receives no further events, but a call may still be in progress when this method returns. */
+    /**
+     * Removes a listener. It receives no further events, but a call may still be in progress when this method returns.
+     */
     void removeListener(AwaListener listener);
 
     /**
@@ -212,10 +219,11 @@ public interface Awa extends Cluster, AutoCloseable {
     boolean awaitJoined(Duration timeout) throws InterruptedException;
 
     /**
-     * Returns the reason why the cluster refuses this node, or empty if the node is not refused. A node is refused if another node has its
-     * name, if another process uses its id, or if it was expelled.
+     * Returns the reason why the cluster refuses this node, or empty if the node is not refused. A node is refused if
+     * another node has its name, if another process uses its id, or if it was expelled.
      *
-     * <p>A node that was refused because of its name keeps trying to join. An expelled node stays out of the cluster until it is restarted.
+     * <p>A node that was refused because of its name keeps trying to join. An expelled node stays out of the cluster
+     * until it is restarted.
      */
     Optional<String> refusal();
 

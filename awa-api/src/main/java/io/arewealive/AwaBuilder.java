@@ -83,53 +83,53 @@ public final class AwaBuilder {
     }
 
     /**
-     * Sets the TCP port at which other nodes reach this node; 0 selects any free port. The default is a free port that {@link #bootstrap}
-     * lists for this machine, or otherwise the first free port from 7800 to 7809.
+     * Sets the TCP port at which other nodes reach this node; 0 selects any free port. The default is a free port that
+     * {@link #bootstrap} lists for this machine, or otherwise the first free port from 7800 to 7809.
      */
     public AwaBuilder port(int port) {
         return set("awa.node.port", Integer.toString(port));
     }
 
     /**
-     * Lets this node bootstrap (create) a new cluster if its data directory is empty. Call this on one node only; the other nodes
-     * {@link #join} it.
+     * Lets this node bootstrap (create) a new cluster if its data directory is empty. Call this on one node only; the
+     * other nodes {@link #join} it.
      */
     public AwaBuilder first() {
         return set("awa.first", "true");
     }
 
     /**
-     * Lets the instances discover each other through a shared database and form one cluster. Instances on different hosts also need
-     * {@link #keys} or {@link #keysInDatabase}.
+     * Lets the instances discover each other through a shared database and form one cluster. Instances on different
+     * hosts also need {@link #keys} or {@link #keysInDatabase}.
      *
-     * <p>The instances register in the table {@code awa_discovery}, which is created if it is missing. The table also holds a copy of the
-     * cluster's data, so anyone who can read the table can read that data.
+     * <p>The instances register in the table {@code awa_discovery}, which is created if it is missing. The table also
+     * holds a copy of the cluster's data, so anyone who can read the table can read that data.
      *
-     * <p>By default, the database counts toward the quorum ({@code awa.discovery.quorum}). Work continues as long as the database and any
-     * one voter are available. While the database is down, work continues only if there are at least two voters and all of them are
-     * available.
+     * <p>By default, the database counts toward the quorum ({@code awa.discovery.quorum}). Work continues as long as
+     * the database and any one voter are available. While the database is down, work continues only if there are at
+     * least two voters and all of them are available.
      *
-     * <p>AWA never closes the data source, and returns each borrowed connection after a few statements. With HikariCP, AWA also opens one
-     * dedicated connection outside the pool, unless {@code awa.datasource.own-connection} is false.
+     * <p>AWA never closes the data source, and returns each borrowed connection after a few statements. With HikariCP,
+     * AWA also opens one dedicated connection outside the pool, unless {@code awa.datasource.own-connection} is false.
      */
     public AwaBuilder database(DataSource database) {
         return use(database, "awa.discovery", "database");
     }
 
     /**
-     * Stores the cluster's TLS keys in the {@link #database}, so that you need not distribute key files. The first instance creates the
-     * keys.
+     * Stores the cluster's TLS keys in the {@link #database}, so that you need not distribute key files. The first
+     * instance creates the keys.
      *
-     * <p>Anyone who can read the discovery table and reach an instance can then join the cluster. {@link #start} fails while the database
-     * is down.
+     * <p>Anyone who can read the discovery table and reach an instance can then join the cluster. {@link #start} fails
+     * while the database is down.
      */
     public AwaBuilder keysInDatabase() {
         return set("awa.discovery.keys", "database");
     }
 
     /**
-     * Enables automatic recovery: when a cluster with a {@link #database} permanently loses its quorum, the remaining instances continue
-     * without an operator. Acknowledged writes that only the lost instances had stored are lost.
+     * Enables automatic recovery: when a cluster with a {@link #database} permanently loses its quorum, the remaining
+     * instances continue without an operator. Acknowledged writes that only the lost instances had stored are lost.
      *
      * <p>This option is intended for {@code awa.discovery.quorum=instances}, and must be the same on all instances.
      */
@@ -138,8 +138,8 @@ public final class AwaBuilder {
     }
 
     /**
-     * Lets the instances behind the {@link #join} addresses form a new cluster once this many of them are up. If a cluster already exists,
-     * they join it instead. Use this with a DNS name that resolves to all instances.
+     * Lets the instances behind the {@link #join} addresses form a new cluster once this many of them are up. If a
+     * cluster already exists, they join it instead. Use this with a DNS name that resolves to all instances.
      *
      * @param count at least 2, and more than half of the instances that ever start at the same time
      */
@@ -148,8 +148,8 @@ public final class AwaBuilder {
     }
 
     /**
-     * Sets a database as the tie-breaker of a two-node cluster. When the two nodes lose contact, the tie-breaker decides which node
-     * continues, which prevents a split brain. It uses the table {@code awa_witness}.
+     * Sets a database as the tie-breaker of a two-node cluster. When the two nodes lose contact, the tie-breaker
+     * decides which node continues, which prevents a split brain. It uses the table {@code awa_witness}.
      */
     public AwaBuilder tieBreaker(DataSource database) {
         // Applications look the data source up under either name.
@@ -168,8 +168,8 @@ public final class AwaBuilder {
     }
 
     /**
-     * Sets the database for the SQL store, a copy of the node table and the events that you can query. Each node writes its own tables.
-     * Requires EclipseLink.
+     * Sets the database for the SQL store, a copy of the node table and the events that you can query. Each node writes
+     * its own tables. Requires EclipseLink.
      */
     public AwaBuilder store(DataSource database) {
         return use(database, "awa.store", "datasource");
@@ -181,16 +181,16 @@ public final class AwaBuilder {
     }
 
     /**
-     * Sets the addresses through which this node joins the cluster, each as {@code host:port}. One responding node is enough. If a host
-     * name resolves to several addresses, all of them are used.
+     * Sets the addresses through which this node joins the cluster, each as {@code host:port}. One responding node is
+     * enough. If a host name resolves to several addresses, all of them are used.
      */
     public AwaBuilder join(String... addresses) {
         return set("awa.join", String.join(",", addresses));
     }
 
     /**
-     * Sets a fixed list of nodes, each as {@code host:port}, that bootstrap (create) a new cluster together once a majority of them is up.
-     * The list must be the same on all of these nodes.
+     * Sets a fixed list of nodes, each as {@code host:port}, that bootstrap (create) a new cluster together once a
+     * majority of them is up. The list must be the same on all of these nodes.
      */
     public AwaBuilder bootstrap(String... addresses) {
         return join(addresses).set("awa.bootstrap", "seeds");
@@ -206,7 +206,9 @@ public final class AwaBuilder {
         return set("awa.data", directory.toString());
     }
 
-    /** Keeps this node's data in memory instead of a directory. The node then has a new identity after every restart. */
+    /**
+     * Keeps this node's data in memory instead of a directory. The node then has a new identity after every restart.
+     */
     public AwaBuilder inMemory() {
         return set("awa.data", "memory");
     }
@@ -214,12 +216,12 @@ public final class AwaBuilder {
     /**
      * Sets the cluster's TLS keys: either the directory in which {@code awa init} created them, or the PKCS12 file.
      *
-     * <p>The keystore password comes from {@code awa.security.keystore-password} or, if that is not set, from the file next to the
-     * keystore: {@code cluster.password} for {@code cluster.p12}.
+     * <p>The keystore password comes from {@code awa.security.keystore-password} or, if that is not set, from the file
+     * next to the keystore: {@code cluster.password} for {@code cluster.p12}.
      *
-     * <p>Without keys, a node listens on the loopback interface, so only nodes on the same machine can join it. With keys, it listens on
-     * {@link #host} if that is an address of this machine, and otherwise on the address from which it reaches the other nodes. Set
-     * {@code awa.bind} to listen on another address.
+     * <p>Without keys, a node listens on the loopback interface, so only nodes on the same machine can join it. With
+     * keys, it listens on {@link #host} if that is an address of this machine, and otherwise on the address from which
+     * it reaches the other nodes. Set {@code awa.bind} to listen on another address.
      */
     public AwaBuilder keys(Path place) {
         return set("awa.security.keystore", place.toString());
@@ -231,8 +233,8 @@ public final class AwaBuilder {
     }
 
     /**
-     * Adds a settings file, and {@code cluster.properties} in the same directory if it exists. Settings given to this builder override
-     * both.
+     * Adds a settings file, and {@code cluster.properties} in the same directory if it exists. Settings given to this
+     * builder override both.
      */
     public AwaBuilder config(Path file) {
         return set("awa.config", file.toString());
@@ -278,7 +280,9 @@ public final class AwaBuilder {
         return this;
     }
 
-    /** Returns the type under which the node looks up a configuration; empty if the given type is not a configuration. */
+    /**
+     * Returns the type under which the node looks up a configuration; empty if the given type is not a configuration.
+     */
     private static Optional<Class<?>> configurationType(Class<?> type) {
         try {
             Class<?> base = Class.forName(CONFIGURATION, false, type.getClassLoader());
@@ -289,8 +293,9 @@ public final class AwaBuilder {
     }
 
     /**
-     * Uses the defaults and configuration sources of the launcher: a permanent entry in the node table, the data directory {@code ./data},
-     * and settings from system properties, the environment, the working directory and {@code /etc/awa}.
+     * Uses the defaults and configuration sources of the launcher: a permanent entry in the node table, the data
+     * directory {@code ./data}, and settings from system properties, the environment, the working directory and
+     * {@code /etc/awa}.
      */
     public AwaBuilder standalone() {
         standalone = true;
@@ -298,8 +303,8 @@ public final class AwaBuilder {
     }
 
     /**
-     * Reports startup problems as exceptions. {@link #start} then throws if the node is configured neither to bootstrap nor to join a
-     * cluster, and {@link Awa#awaitJoined} throws if the cluster refuses the node.
+     * Reports startup problems as exceptions. {@link #start} then throws if the node is configured neither to bootstrap
+     * nor to join a cluster, and {@link Awa#awaitJoined} throws if the cluster refuses the node.
      */
     public AwaBuilder failFast() {
         failFast = true;
@@ -307,7 +312,8 @@ public final class AwaBuilder {
     }
 
     /**
-     * Starts the node, which joins the cluster in the background. Call {@link Awa#awaitJoined} to wait until it has joined.
+     * Starts the node, which joins the cluster in the background. Call {@link Awa#awaitJoined} to wait until it has
+     * joined.
      *
      * @throws io.arewealive.config.ConfigException if settings are invalid; the exception lists all invalid settings
      * @throws StartException if the node cannot start

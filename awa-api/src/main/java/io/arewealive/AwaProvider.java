@@ -30,12 +30,14 @@ public interface AwaProvider {
         }
 
         /**
-         * Whether the instance is started by the launcher and not embedded in an application. Determines defaults, such as the lifetime in
-         * the node table, and whether settings are read from other sources.
+         * Whether the instance is started by the launcher and not embedded in an application. Determines defaults, such
+         * as the lifetime in the node table, and whether settings are read from other sources.
          */
         boolean standalone();
 
-        /** Whether startup throws if the node can neither bootstrap nor join a cluster; see {@link AwaBuilder#failFast}. */
+        /**
+         * Whether startup throws if the node can neither bootstrap nor join a cluster; see {@link AwaBuilder#failFast}.
+         */
         boolean failFast();
 
         /** The origin of each setting, for {@code awa config show --origin}; for example {@code option --name}. */

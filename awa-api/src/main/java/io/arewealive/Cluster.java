@@ -32,8 +32,8 @@ import java.time.Duration;
 public interface Cluster {
 
     /**
-     * Returns the latest status that the node has published. The status is available with or without a quorum. On an {@link Awa}, this
-     * method never blocks.
+     * Returns the latest status that the node has published. The status is available with or without a quorum. On an
+     * {@link Awa}, this method never blocks.
      */
     ClusterStatus status();
 
@@ -66,8 +66,8 @@ public interface Cluster {
     Maintenance maintenance();
 
     /**
-     * Dismisses the current {@code instance-lost} and {@code instances-crashing} warnings, which report instances that disappeared without
-     * a clean shutdown.
+     * Dismisses the current {@code instance-lost} and {@code instances-crashing} warnings, which report instances that
+     * disappeared without a clean shutdown.
      */
     default Outcome dismissLostInstances() {
         return dismissLostInstances(keyValue().newCommandId(), KeyValue.DEFAULT_TIMEOUT);
@@ -116,7 +116,8 @@ public interface Cluster {
 
     /**
      * Returns a view of this cluster that attributes its writes to the given author. The author appears in
-     * {@link io.arewealive.node.NodeChange#author}, in key changes and in events. The default author is {@code operator}.
+     * {@link io.arewealive.node.NodeChange#author}, in key changes and in events. The default author is
+     * {@code operator}.
      *
      * @param author 1 to 128 printable characters, at most 256 bytes in UTF-8, for example {@code alice}
      * @throws IllegalArgumentException if the author is invalid

@@ -32,13 +32,13 @@ public final class StartException extends RuntimeException {
         /** The target directory of a restore is not empty. Exit code 1. */
         NOT_EMPTY(1),
         /**
-         * The cluster refuses this node: its name belongs to another node, its id is in use, it was expelled, or it was about to bootstrap
-         * a second cluster. Exit code 77, because an operator has to resolve this.
+         * The cluster refuses this node: its name belongs to another node, its id is in use, it was expelled, or it was
+         * about to bootstrap a second cluster. Exit code 77, because an operator has to resolve this.
          */
         REFUSED(77),
         /**
-         * The node can neither bootstrap nor join a cluster: it knows no other nodes, and none of {@code first}, {@code join} and
-         * {@code database} is configured. Exit code 64.
+         * The node can neither bootstrap nor join a cluster: it knows no other nodes, and none of {@code first},
+         * {@code join} and {@code database} is configured. Exit code 64.
          */
         NO_START_GIVEN(64),
         /** The data directory cannot be written. Exit code 73. */
@@ -48,8 +48,8 @@ public final class StartException extends RuntimeException {
         /** Another process uses the data directory. Exit code 75. */
         IN_USE(75),
         /**
-         * Something that the node needs is not available yet, for example while the machine boots: an IP address, name resolution or the
-         * correct time. Exit code 75, because a retry a moment later may succeed.
+         * Something that the node needs is not available yet, for example while the machine boots: an IP address, name
+         * resolution or the correct time. Exit code 75, because a retry a moment later may succeed.
          */
         NOT_YET(75),
         /** The port is in use. Exit code 76. */

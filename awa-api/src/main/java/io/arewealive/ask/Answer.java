@@ -17,7 +17,8 @@ public sealed interface Answer {
     /**
      * The node received the request, but could not answer it.
      *
-     * @param message the reason, for people: no handler for this topic, too many waiting requests, or the exception of the handler
+     * @param message the reason, for people: no handler for this topic, too many waiting requests, or the exception of
+     *     the handler
      */
     record Refused(String node, String message) implements Answer {}
 

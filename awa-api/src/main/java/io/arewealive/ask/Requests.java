@@ -38,10 +38,11 @@ public interface Requests {
     Registration handle(String topic, RequestHandler handler);
 
     /**
-     * Sends a request to these nodes and returns immediately. The listener receives each result as it arrives. The list may include this
-     * node.
+     * Sends a request to these nodes and returns immediately. The listener receives each result as it arrives. The list
+     * may include this node.
      *
-     * @param nodes the names of the nodes; for a name that is not in the node table, the result is {@link Answer.Missing} immediately
+     * @param nodes the names of the nodes; for a name that is not in the node table, the result is
+     *     {@link Answer.Missing} immediately
      * @param request 0 to 1 MiB
      * @param timeout when missing responses are reported as {@link Answer.Missing}; 1 ms to 10 min
      * @param listener called once per node, by one thread at a time; must return quickly

@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param nodes the names of the target nodes; empty for all
  * @param repairs whether to run the {@code action} of a failed check on nodes that allow it
  * @param patience how long to wait for results; 1 ms to 1 h
- * @param lifetime how long a node that was disconnected still runs the checks when it returns; 1 s to 24 h, raised to {@code patience} if
- *     shorter. Zero: not at all
+ * @param lifetime how long a node that was disconnected still runs the checks when it returns; 1 s to 24 h, raised to
+ *     {@code patience} if shorter. Zero: not at all
  * @param seal an operator's signature, for nodes that require one
  */
 public record CheckTerms(

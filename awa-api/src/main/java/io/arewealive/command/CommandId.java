@@ -4,11 +4,11 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * The id of a command that changes the cluster. A retry with the same id is applied at most once, and the id allows the caller to query the
- * outcome of an attempt whose response was lost.
+ * The id of a command that changes the cluster. A retry with the same id is applied at most once, and the id allows the
+ * caller to query the outcome of an attempt whose response was lost.
  *
- * <p>{@link Repeatable#newCommandId} creates ids. The first 48 bits of the UUID (version 8, RFC 9562) hold the log index at which the id
- * was created, so that a retry carries this index wherever the text of the id is stored.
+ * <p>{@link Repeatable#newCommandId} creates ids. The first 48 bits of the UUID (version 8, RFC 9562) hold the log
+ * index at which the id was created, so that a retry carries this index wherever the text of the id is stored.
  *
  * @param value the 128-bit id
  */
@@ -42,7 +42,10 @@ public record CommandId(UUID value) {
         return new CommandId(UUID.fromString(text));
     }
 
-    /** Returns the log index at which this id was created; empty for a UUID from another source, which does not allow retries. */
+    /**
+     * Returns the log index at which this id was created; empty for a UUID from another source, which does not allow
+     * retries.
+     */
     public OptionalLong logIndex() {
         return value.version() == VERSION && value.variant() == VARIANT
                 ? OptionalLong.of(value.getMostSignificantBits() >>> INDEX_SHIFT)

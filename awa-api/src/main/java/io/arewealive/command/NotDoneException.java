@@ -3,8 +3,8 @@ package io.arewealive.command;
 import java.io.Serial;
 
 /**
- * Thrown by {@link Outcome#orElseThrow} when a command was not executed or its outcome is unknown. {@link #outcome} tells whether a retry
- * can help, and which command id to use.
+ * Thrown by {@link Outcome#orElseThrow} when a command was not executed or its outcome is unknown. {@link #outcome}
+ * tells whether a retry can help, and which command id to use.
  */
 public final class NotDoneException extends RuntimeException {
 

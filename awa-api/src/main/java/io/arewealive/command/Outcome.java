@@ -35,7 +35,10 @@ public sealed interface Outcome {
     /** Returns the outcome as a word, as in JMX and JSON: {@code done pending refused no-quorum no-leader unknown}. */
     String word();
 
-    /** Returns a human-readable explanation of why the command was not executed and what to do next; empty if it was executed. */
+    /**
+     * Returns a human-readable explanation of why the command was not executed and what to do next; empty if it was
+     * executed.
+     */
     String message();
 
     /** Returns the complete outcome as one human-readable sentence, for example for a log message. */
@@ -64,8 +67,9 @@ public sealed interface Outcome {
     }
 
     /**
-     * Returns the overall outcome of a retry after an earlier attempt with the same id returned {@link Unknown}. {@link NoQuorum} and
-     * {@link NoLeader} become {@link Unknown}, because they state only that the latest attempt wrote nothing.
+     * Returns the overall outcome of a retry after an earlier attempt with the same id returned {@link Unknown}.
+     * {@link NoQuorum} and {@link NoLeader} become {@link Unknown}, because they state only that the latest attempt
+     * wrote nothing.
      */
     default Outcome afterUnknown() {
         return this instanceof NoQuorum || this instanceof NoLeader
@@ -76,13 +80,15 @@ public sealed interface Outcome {
     /**
      * The command is stored on the disks of a quorum and has been applied.
      *
-     * @param number the number of the change: the version of the node table after it (for a setting or maintenance: the current version),
-     *     the revision of the key-value store after it, or the log index of a command that changes nothing
-     * @param lease the lease that was granted or renewed, which is also a fencing token; otherwise the lease that the value is bound to, or
-     *     0
+     * @param number the number of the change: the version of the node table after it (for a setting or maintenance: the
+     *     current version), the revision of the key-value store after it, or the log index of a command that changes
+     *     nothing
+     * @param lease the lease that was granted or renewed, which is also a fencing token; otherwise the lease that the
+     *     value is bound to, or 0
      * @param already whether an earlier attempt with the same id had been applied, as far as this node knows
-     * @param copies the number of disks that are known to hold the command, at least 1. Exactly 1 in a cluster with one voter if no
-     *     observer is connected or none has confirmed it in time: until one has, the command would be lost with the voter's disk
+     * @param copies the number of disks that are known to hold the command, at least 1. Exactly 1 in a cluster with one
+     *     voter if no observer is connected or none has confirmed it in time: until one has, the command would be lost
+     *     with the voter's disk
      */
     record Done(CommandId commandId, long number, long lease, boolean already, int copies) implements Outcome {
 
@@ -113,8 +119,8 @@ public sealed interface Outcome {
     }
 
     /**
-     * The cluster has accepted the command, but could not complete it within the timeout. The cluster completes the command as soon as
-     * possible.
+     * The cluster has accepted the command, but could not complete it within the timeout. The cluster completes the
+     * command as soon as possible.
      *
      * @param message what the command is waiting for, and what to do next
      */
@@ -134,7 +140,8 @@ public sealed interface Outcome {
      * The cluster refused the command; nothing changed.
      *
      * @param reason the reason, for programs
-     * @param revision the revision at which the key was last written, if its value did not match the condition; otherwise 0
+     * @param revision the revision at which the key was last written, if its value did not match the condition;
+     *     otherwise 0
      * @param message the reason and what to do next, for people
      */
     record Refused(CommandId commandId, Refusal reason, long revision, String message) implements Outcome {
@@ -156,8 +163,8 @@ public sealed interface Outcome {
     }
 
     /**
-     * The command was not executed because there is no quorum. This attempt never entered a log, so it will not be applied later. An
-     * earlier attempt with the same id that returned {@link Unknown} may still be applied.
+     * The command was not executed because there is no quorum. This attempt never entered a log, so it will not be
+     * applied later. An earlier attempt with the same id that returned {@link Unknown} may still be applied.
      *
      * @param message what is missing
      */
@@ -174,8 +181,8 @@ public sealed interface Outcome {
     }
 
     /**
-     * The command was not executed because no Raft leader is known yet, or because this node is overloaded, closed or failed and cannot
-     * forward the command. This attempt wrote nothing.
+     * The command was not executed because no Raft leader is known yet, or because this node is overloaded, closed or
+     * failed and cannot forward the command. This attempt wrote nothing.
      *
      * @param message the cause, and whether to try again or to use another node
      */
@@ -192,13 +199,13 @@ public sealed interface Outcome {
     }
 
     /**
-     * The command entered a log, but its outcome was not observed in time. Query it later with {@code NodeTable.outcomeOf}, or retry with the
-     * same id.
+     * The command entered a log, but its outcome was not observed in time. Query it later with
+     * {@code NodeTable.outcomeOf}, or retry with the same id.
      *
      * @param message what was observed
-     * @param forgotten whether the outcome can no longer be determined, because too many commands have followed since the id was created.
-     *     This attempt was not executed, and another one with the same id will not be either: check whether the intended change is present,
-     *     and if not, repeat the command with a new id
+     * @param forgotten whether the outcome can no longer be determined, because too many commands have followed since
+     *     the id was created. This attempt was not executed, and another one with the same id will not be either: check
+     *     whether the intended change is present, and if not, repeat the command with a new id
      */
     record Unknown(CommandId commandId, String message, boolean forgotten) implements Outcome {
 

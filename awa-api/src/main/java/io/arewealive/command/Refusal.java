@@ -1,6 +1,8 @@
 package io.arewealive.command;
 
-/** The reasons why the cluster refuses a command. JMX and JSON show {@link #NO_MATCH} as {@code no-match}, and so on. */
+/**
+ * The reasons why the cluster refuses a command. JMX and JSON show {@link #NO_MATCH} as {@code no-match}, and so on.
+ */
 public enum Refusal {
     /** Another node in the node table has this name. */
     NAME_TAKEN,

@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param key for example {@code awa.node.name}
  * @param value its value, masked if it is a secret
- * @param origin the source of the value: {@code builder}, {@code option --name}, {@code environment AWA_NODE_NAME}, a file,
- *     {@code cluster}, {@code default}
+ * @param origin the source of the value: {@code builder}, {@code option --name}, {@code environment AWA_NODE_NAME}, a
+ *     file, {@code cluster}, {@code default}
  * @param clusterWide whether the setting is stored in the replicated log and is the same on all nodes
  * @param description one sentence
  */

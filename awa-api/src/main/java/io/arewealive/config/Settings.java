@@ -24,7 +24,8 @@ public interface Settings extends Repeatable {
     /**
      * Changes a setting on all nodes, through the replicated log.
      *
-     * @param key a cluster-wide setting, or a shared setting (SNMP or the backup schedule), which then overrides each node's own value
+     * @param key a cluster-wide setting, or a shared setting (SNMP or the backup schedule), which then overrides each
+     *     node's own value
      * @param value the new value; an empty string restores the default
      */
     Outcome set(CommandId commandId, String key, String value, Duration timeout);

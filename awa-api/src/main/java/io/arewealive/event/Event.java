@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * @param severity its severity
  * @param subject what it affects: a node's name, {@code cluster}, a setting's key
  * @param message one human-readable sentence
- * @param details the same information for programs, for example {@code from}, {@code to}, {@code reason}, {@code version}
+ * @param details the same information for programs, for example {@code from}, {@code to}, {@code reason},
+ *     {@code version}
  */
 public record Event(
         EventStream stream,

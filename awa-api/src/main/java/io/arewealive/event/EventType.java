@@ -33,11 +33,14 @@ public enum EventType {
     /** A cluster-wide setting changed. */
     SETTING("awa.setting", "A cluster-wide setting changed."),
     /**
-     * If the event has the detail {@code alert}, an alert was raised or cleared; a job alert also has the detail {@code job}.
-     * Otherwise, a node is degraded.
+     * If the event has the detail {@code alert}, an alert was raised or cleared; a job alert also has the detail
+     * {@code job}. Otherwise, a node is degraded.
      */
     DEGRADED("awa.degraded", "A node is degraded, or a job has failed or recovered."),
-    /** This listener or this node has missed events. Read the current state again and continue from the number of this event. */
+    /**
+     * This listener or this node has missed events. Read the current state again and continue from the number of this
+     * event.
+     */
     RESYNC("awa.resync", "Events were missed. Read the current state again, and continue from this event number.");
 
     private final String id;

@@ -17,8 +17,9 @@ public interface Events {
     long last(EventStream stream);
 
     /**
-     * Returns the stored events with a number greater than {@code number}, in ascending order. If some of the requested events are no
-     * longer stored, the list begins with an {@link EventType#RESYNC} event that names the first available number.
+     * Returns the stored events with a number greater than {@code number}, in ascending order. If some of the requested
+     * events are no longer stored, the list begins with an {@link EventType#RESYNC} event that names the first
+     * available number.
      *
      * @param limit the maximum number of events to return; 1 to 10,000
      */

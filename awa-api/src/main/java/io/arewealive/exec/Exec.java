@@ -33,8 +33,8 @@ public interface Exec {
     /**
      * Runs a named command once and waits for it to exit.
      *
-     * @param attempt identifies the call; pass the same value when repeating a call whose response was lost. None of the last 100 attempts
-     *     is run twice
+     * @param attempt identifies the call; pass the same value when repeating a call whose response was lost. None of
+     *     the last 100 attempts is run twice
      * @param id the id of the command
      * @throws IllegalArgumentException if there is no command with this id, or the node's mode does not allow it
      */

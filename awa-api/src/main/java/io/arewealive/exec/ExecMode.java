@@ -6,7 +6,9 @@ public enum ExecMode {
     NONE,
     /** The commands named in the node's own configuration, {@code awa.exec.commands}. */
     NAMED,
-    /** Any shell command line signed by an operator whose key is in the node's own configuration, {@code awa.exec.keys}. */
+    /**
+     * Any shell command line signed by an operator whose key is in the node's own configuration, {@code awa.exec.keys}.
+     */
     SIGNED,
     /** Any shell command line. */
     SHELL

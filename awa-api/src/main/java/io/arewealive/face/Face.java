@@ -19,7 +19,10 @@ public interface Face {
         return List.of();
     }
 
-    /** Returns whether the interface stays open while the instance hands over its work and leaves. By default it is closed before that. */
+    /**
+     * Returns whether the interface stays open while the instance hands over its work and leaves. By default it is
+     * closed before that.
+     */
     default boolean staysOpenWhileStopping() {
         return false;
     }

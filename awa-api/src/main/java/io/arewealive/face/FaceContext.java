@@ -19,10 +19,16 @@ public interface FaceContext extends FaceSettings {
         return awa().settings().effective();
     }
 
-    /** Returns the object that the host application gave to the builder for this type, for example its {@code MBeanServer}. */
+    /**
+     * Returns the object that the host application gave to the builder for this type, for example its
+     * {@code MBeanServer}.
+     */
     <T> Optional<T> resource(Class<T> type);
 
-    /** Returns the data directory of the instance, for a small file of this interface; empty if the instance stores nothing on disk. */
+    /**
+     * Returns the data directory of the instance, for a small file of this interface; empty if the instance stores
+     * nothing on disk.
+     */
     default Optional<Path> directory() {
         return Optional.empty();
     }
@@ -46,8 +52,9 @@ public interface FaceContext extends FaceSettings {
     default void tell(List<Problem> problems) {}
 
     /**
-     * Creates a daemon thread for this interface, without starting it. If the work throws anything, the log and the status of this instance
-     * report it, and the work is started again after a moment, until it returns or the thread is interrupted.
+     * Creates a daemon thread for this interface, without starting it. If the work throws anything, the log and the
+     * status of this instance report it, and the work is started again after a moment, until it returns or the thread
+     * is interrupted.
      */
     Thread thread(String name, Runnable work);
 }

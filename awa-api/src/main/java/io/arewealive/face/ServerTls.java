@@ -9,8 +9,9 @@ import java.util.List;
 public interface ServerTls {
 
     /**
-     * Adds TLS to an accepted connection; the handshake takes place when it is first read. The certificate is signed by the key of the
-     * cluster, and contains the names and addresses of this machine. The first call creates it, which takes about a second.
+     * Adds TLS to an accepted connection; the handshake takes place when it is first read. The certificate is signed by
+     * the key of the cluster, and contains the names and addresses of this machine. The first call creates it, which
+     * takes about a second.
      *
      * @param hosts further names and addresses by which clients know this server
      */

@@ -11,8 +11,8 @@ import java.util.Optional;
  *
  * @param node the name of the node
  * @param takeover the leadership that the node holds; empty if it is not the leader
- * @param valid how long the leadership is guaranteed, counted from when the node created this response; the driver counts from when it sent
- *     the request, and adds {@code waited}
+ * @param valid how long the leadership is guaranteed, counted from when the node created this response; the driver
+ *     counts from when it sent the request, and adds {@code waited}
  * @param waited how long the node waited for a change before it responded
  */
 public record Attendance(String node, Optional<Takeover> takeover, Duration valid, Duration waited) {

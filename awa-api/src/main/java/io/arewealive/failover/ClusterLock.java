@@ -31,26 +31,28 @@ public interface ClusterLock extends AutoCloseable {
     boolean isHeld();
 
     /**
-     * Extends the lock. The fencing token stays the same, and the lock is never shortened. Waits up to 5 s for the cluster to confirm.
+     * Extends the lock. The fencing token stays the same, and the lock is never shortened. Waits up to 5 s for the
+     * cluster to confirm.
      *
-     * @param atMost the new time until the lock expires, counted from now; 1 s to 100 years. To allow for clock drift, this node considers
-     *     the lock held for 10% less
-     * @return false if the lock is no longer held, or if the cluster did not confirm the extension. {@link #isHeld} then tells whether the
-     *     lock is still held under its previous expiration time
+     * @param atMost the new time until the lock expires, counted from now; 1 s to 100 years. To allow for clock drift,
+     *     this node considers the lock held for 10% less
+     * @return false if the lock is no longer held, or if the cluster did not confirm the extension. {@link #isHeld}
+     *     then tells whether the lock is still held under its previous expiration time
      */
     default boolean extend(Duration atMost) {
         return false;
     }
 
     /**
-     * Releases the lock after a delay, so that a node with a slightly different clock does not repeat the same work. Returns immediately. A
-     * delay below 1 s releases the lock at once.
+     * Releases the lock after a delay, so that a node with a slightly different clock does not repeat the same work.
+     * Returns immediately. A delay below 1 s releases the lock at once.
      */
     void closeAfter(Duration time);
 
     /**
-     * Like {@link #closeAfter}, but also honors a delay below 1 s. In that case this node releases the lock itself after the delay, and
-     * closing the node waits for the release. If the process crashes in the meantime, the lock stays held until it expires.
+     * Like {@link #closeAfter}, but also honors a delay below 1 s. In that case this node releases the lock itself
+     * after the delay, and closing the node waits for the release. If the process crashes in the meantime, the lock
+     * stays held until it expires.
      */
     default void closeNotBefore(Duration time) {
         if (time.compareTo(Duration.ZERO) <= 0 || time.compareTo(KvWrite.MIN_LEASE) >= 0) {

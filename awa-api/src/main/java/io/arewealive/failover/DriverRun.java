@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 /**
  * Starts a driver while its node is the leader, stops it otherwise, and retries calls that fail.
  *
- * <p>For code that already knows whether the node is the leader. A control thread makes one call at a time, each on a thread of its own,
- * because a driver may ignore its interruption. Thread-safe.
+ * <p>For code that already knows whether the node is the leader. A control thread makes one call at a time, each on a
+ * thread of its own, because a driver may ignore its interruption. Thread-safe.
  */
 @Internal
 public final class DriverRun implements AutoCloseable {
@@ -57,8 +57,9 @@ public final class DriverRun implements AutoCloseable {
      * @param node the name of the node
      * @param threads creates daemon threads
      * @param wall the wall clock
-     * @param resign gives up the leadership when the driver cannot be started, and does not apply for it again for the given time. Returns
-     *     false if it does not give up the leadership; the driver is then started again on this node
+     * @param resign gives up the leadership when the driver cannot be started, and does not apply for it again for the
+     *     given time. Returns false if it does not give up the leadership; the driver is then started again on this
+     *     node
      */
     public DriverRun(
             String name,
@@ -88,7 +89,10 @@ public final class DriverRun implements AutoCloseable {
         return status;
     }
 
-    /** Returns why the last start has failed. That ends after some minutes, because this node may not get another attempt. */
+    /**
+     * Returns why the last start has failed. That ends after some minutes, because this node may not get another
+     * attempt.
+     */
     public Optional<String> startFailure() {
         return failedStart
                 .filter(last -> System.nanoTime() - last.nanos() < FAILED_START_SHOWN.toNanos())
@@ -100,7 +104,10 @@ public final class DriverRun implements AutoCloseable {
         return driver.isNotification();
     }
 
-    /** Sets the name of the node, for callers that learn it after construction. Has no effect once the node has been the leader. */
+    /**
+     * Sets the name of the node, for callers that learn it after construction. Has no effect once the node has been the
+     * leader.
+     */
     public synchronized void isOn(String nodeName) {
         if (lastTakeover.token() == 0) {
             lastTakeover = new Takeover(leadership, nodeName, 0, lastTakeover.since(), Optional.empty(), List.of());
@@ -121,7 +128,8 @@ public final class DriverRun implements AutoCloseable {
     }
 
     /**
-     * After the node has lost the leadership, waits until the driver's {@code stop} has returned or failed once; does not wait for retries.
+     * After the node has lost the leadership, waits until the driver's {@code stop} has returned or failed once; does
+     * not wait for retries.
      */
     public synchronized void awaitStop() throws InterruptedException {
         while (rules.isStopPending() && !driver.isNotification()) {
@@ -245,8 +253,8 @@ public final class DriverRun implements AutoCloseable {
     }
 
     /**
-     * How long {@link #close} waits. The limit is shorter for drivers that only report the leader, so that an unreachable receiver does not
-     * delay the shutdown.
+     * How long {@link #close} waits. The limit is shorter for drivers that only report the leader, so that an
+     * unreachable receiver does not delay the shutdown.
      */
     Duration closeTimeout() {
         return driver.isNotification()
@@ -255,8 +263,8 @@ public final class DriverRun implements AutoCloseable {
     }
 
     /**
-     * Stops the driver and waits for its {@code stop} call: up to 2 s longer than {@link Driver#timeout}, or 4 s for a driver that only
-     * reports the leader. A start that is in progress gets the same time before. Idempotent.
+     * Stops the driver and waits for its {@code stop} call: up to 2 s longer than {@link Driver#timeout}, or 4 s for a
+     * driver that only reports the leader. A start that is in progress gets the same time before. Idempotent.
      */
     @Override
     public void close() {

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides when a {@link Driver} is started and stopped. Every start that began is followed by a stop, whatever its result, before the driver
- * is started for another leadership and before the run ends.
+ * Decides when a {@link Driver} is started and stopped. Every start that began is followed by a stop, whatever its
+ * result, before the driver is started for another leadership and before the run ends.
  *
- * <p>Does no I/O: events and the time are the input, calls the output. One call is in progress at a time. Not thread-safe.
+ * <p>Does no I/O: events and the time are the input, calls the output. One call is in progress at a time. Not
+ * thread-safe.
  */
 final class HookRules {
     private static final int MAX_ATTEMPTS = 3;
@@ -47,7 +48,10 @@ final class HookRules {
     /** Whether a stop has failed after {@link #close}. It is not repeated. */
     private boolean hasGivenUp;
 
-    /** Sets the fencing token of the node, or 0. Returns whether it has changed, so that a start in progress is obsolete. */
+    /**
+     * Sets the fencing token of the node, or 0. Returns whether it has changed, so that a start in progress is
+     * obsolete.
+     */
     boolean setToken(long token) {
         if (isClosed || token == leaderToken) {
             return false;
@@ -139,7 +143,10 @@ final class HookRules {
         return pause.compareTo(MAX_RETRY_DELAY) < 0 ? pause : MAX_RETRY_DELAY;
     }
 
-    /** Returns whether the next leader should wait: the leadership is over, and no stop has returned since the last start. */
+    /**
+     * Returns whether the next leader should wait: the leadership is over, and no stop has returned since the last
+     * start.
+     */
     boolean isStopPending() {
         return leaderToken == 0 && begunToken != 0;
     }

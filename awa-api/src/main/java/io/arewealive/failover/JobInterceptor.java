@@ -16,8 +16,8 @@ package io.arewealive.failover;
 public interface JobInterceptor {
 
     /**
-     * Handles one attempt. This method is called concurrently for runs of different jobs. If it returns normally, the run counts as
-     * successful.
+     * Handles one attempt. This method is called concurrently for runs of different jobs. If it returns normally, the
+     * run counts as successful.
      *
      * @param job the name of the job
      * @param next the remaining interceptors and the task; call {@code next.run(run)} once, on this thread

@@ -25,7 +25,8 @@ public final class JobOptions {
             Optional.empty(), 0, Duration.ZERO, false, Optional.empty(), Optional.empty(), false, List.of());
 
     /**
-     * How long {@link io.arewealive.Awa#close} lets a run continue, unless the job has its own {@linkplain #withStopTimeout stop timeout}.
+     * How long {@link io.arewealive.Awa#close} lets a run continue, unless the job has its own
+     * {@linkplain #withStopTimeout stop timeout}.
      */
     public static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(3);
 
@@ -60,15 +61,17 @@ public final class JobOptions {
     }
 
     /**
-     * Returns a copy with the given job lease. The lease is the longest outage that a run is sure to survive while its node is suspended,
-     * partitioned or without a quorum. It does not limit how long a run may take; use {@link #withTimeLimit} for that.
+     * Returns a copy with the given job lease. The lease is the longest outage that a run is sure to survive while its
+     * node is suspended, partitioned or without a quorum. It does not limit how long a run may take; use
+     * {@link #withTimeLimit} for that.
      *
-     * <p>If the outage lasts longer, the run is interrupted after at most 7/6 of the lease plus one second. Other nodes wait another tenth
-     * of the lease before they start the next run.
+     * <p>If the outage lasts longer, the run is interrupted after at most 7/6 of the lease plus one second. Other nodes
+     * wait another tenth of the lease before they start the next run.
      *
-     * <p>The default is the interval between the run's scheduled time and the next scheduled time, but at least 3 s and at most 30 s. A
-     * lease shorter than {@code awa.lease} is raised to {@code awa.lease}. If the JVM was launched for debugging and the node is alone in its
-     * cluster, the default is 10 minutes, so that a breakpoint does not interrupt the run.
+     * <p>The default is the interval between the run's scheduled time and the next scheduled time, but at least 3 s and
+     * at most 30 s. A lease shorter than {@code awa.lease} is raised to {@code awa.lease}. If the JVM was launched for
+     * debugging and the node is alone in its cluster, the default is 10 minutes, so that a breakpoint does not
+     * interrupt the run.
      *
      * @param time 1 s to 1 h
      * @throws IllegalArgumentException if the time is out of range
@@ -87,11 +90,12 @@ public final class JobOptions {
     }
 
     /**
-     * Returns a copy that retries a run after it throws an exception or exceeds its time limit. A retry can run on any node. Scheduled runs
-     * that become due in the meantime count as missed.
+     * Returns a copy that retries a run after it throws an exception or exceeds its time limit. A retry can run on any
+     * node. Scheduled runs that become due in the meantime count as missed.
      *
      * @param count the number of attempts after the first; 0 to 1,000
-     * @param delay the delay before the first retry, up to 24 h. The delay doubles with each further retry, up to 32 times this value
+     * @param delay the delay before the first retry, up to 24 h. The delay doubles with each further retry, up to 32
+     *     times this value
      */
     public JobOptions withRetries(int count, Duration delay) {
         if (count < 0 || count > MAX_RETRIES) {
@@ -102,16 +106,16 @@ public final class JobOptions {
     }
 
     /**
-     * Returns a copy that repeats a run, up to ten times, if its instance was lost or stopped or its lease expired. The job must be
-     * idempotent, because the lost run may have done some or all of its work.
+     * Returns a copy that repeats a run, up to ten times, if its instance was lost or stopped or its lease expired. The
+     * job must be idempotent, because the lost run may have done some or all of its work.
      */
     public JobOptions withRerunIfLost() {
         return new JobOptions(lease, retries, retryDelay, true, timeLimit, stopTimeout, isFixedDelay, interceptors);
     }
 
     /**
-     * Returns a copy that interrupts a run after this timeout and counts the run as failed. The next run still waits until the interrupted
-     * run has returned.
+     * Returns a copy that interrupts a run after this timeout and counts the run as failed. The next run still waits
+     * until the interrupted run has returned.
      *
      * @param time 1 s to 720 h
      */
@@ -122,8 +126,9 @@ public final class JobOptions {
     }
 
     /**
-     * Returns a copy with a grace period for shutdown. After the node or the job's registration is closed, a run in progress may continue
-     * for this long before it is interrupted. {@link io.arewealive.Awa#close} waits for the run; closing the registration does not.
+     * Returns a copy with a grace period for shutdown. After the node or the job's registration is closed, a run in
+     * progress may continue for this long before it is interrupted. {@link io.arewealive.Awa#close} waits for the run;
+     * closing the registration does not.
      *
      * @param time up to 24 h
      */
@@ -134,8 +139,9 @@ public final class JobOptions {
     }
 
     /**
-     * Returns a copy that treats the interval of {@link Schedule#every} as a fixed delay. The delay counts from the completion of the
-     * previous run or, for the first run, from the job's first registration. A late run is never skipped.
+     * Returns a copy that treats the interval of {@link Schedule#every} as a fixed delay. The delay counts from the
+     * completion of the previous run or, for the first run, from the job's first registration. A late run is never
+     * skipped.
      */
     public JobOptions withFixedDelay() {
         return new JobOptions(lease, retries, retryDelay, isRerunIfLost, timeLimit, stopTimeout, true, interceptors);

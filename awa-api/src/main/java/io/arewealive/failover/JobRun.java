@@ -6,8 +6,8 @@ import java.time.Instant;
 public interface JobRun {
 
     /**
-     * Returns the time for which this run was scheduled. All attempts of a run have the same time, so it can serve as an idempotency key.
-     * For a run that an operator requested, this is the time of the request.
+     * Returns the time for which this run was scheduled. All attempts of a run have the same time, so it can serve as
+     * an idempotency key. For a run that an operator requested, this is the time of the request.
      */
     Instant due();
 

@@ -24,8 +24,8 @@ public enum JobState {
     UNKNOWN;
 
     /**
-     * Returns whether this state needs no attention. A job in a healthy state can still have an unresolved earlier failure; see
-     * {@link io.arewealive.status.ClusterStatus#failingJobs}.
+     * Returns whether this state needs no attention. A job in a healthy state can still have an unresolved earlier
+     * failure; see {@link io.arewealive.status.ClusterStatus#failingJobs}.
      */
     public boolean isHealthy() {
         return compareTo(FAILED) < 0;

@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a scheduled job. A job is listed from its first registration until an operator {@linkplain Jobs#forget deletes} it.
+ * The status of a scheduled job. A job is listed from its first registration until an operator
+ * {@linkplain Jobs#forget deletes} it.
  *
  * @param name the name of the job
  * @param schedule a short description of its schedule
  * @param state its state
  * @param nodes the names of the nodes that have registered the job; incomplete if there are more than 20
- * @param next when the next run is due; in the past while no node can run it; empty if there is none, or if it is unknown
+ * @param next when the next run is due; in the past while no node can run it; empty if there is none, or if it is
+ *     unknown
  * @param lastSuccess when the last successful run ended
  * @param problem what went wrong
  */

@@ -25,8 +25,8 @@ public interface Jobs extends Repeatable {
     Outcome change(CommandId commandId, JobOperation operation, String name, Duration timeout);
 
     /**
-     * Triggers one run of a job, even if the job is paused. If a run is in progress, the new run waits for it. Several waiting requests are
-     * combined into one run.
+     * Triggers one run of a job, even if the job is paused. If a run is in progress, the new run waits for it. Several
+     * waiting requests are combined into one run.
      */
     default Outcome runNow(String name) {
         return change(JobOperation.RUN_NOW, name);

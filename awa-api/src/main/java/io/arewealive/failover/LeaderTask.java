@@ -1,12 +1,15 @@
 package io.arewealive.failover;
 
-/** A task that runs on one node at a time: on the leader ({@link Leadership#whileLeader}), or under a lock ({@link Failover#tryRun}). */
+/**
+ * A task that runs on one node at a time: on the leader ({@link Leadership#whileLeader}), or under a lock
+ * ({@link Failover#tryRun}).
+ */
 @FunctionalInterface
 public interface LeaderTask {
 
     /**
-     * Runs the task. The thread is interrupted when this node loses the leadership; the task should then return within a tenth of
-     * {@code awa.lease}.
+     * Runs the task. The thread is interrupted when this node loses the leadership; the task should then return within
+     * a tenth of {@code awa.lease}.
      *
      * @param token the fencing token
      * @throws Exception if the task failed; the log and the status show it

@@ -33,12 +33,18 @@ public interface Leadership extends AutoCloseable {
     /** Returns the name of the leadership. */
     String name();
 
-    /** Returns whether this node is the leader now. The call is cheap; repeat it before each step that only the leader may execute. */
+    /**
+     * Returns whether this node is the leader now. The call is cheap; repeat it before each step that only the leader
+     * may execute.
+     */
     default boolean isLeader() {
         return token().isPresent();
     }
 
-    /** Returns the fencing token, or empty if this node is not the leader. The token is greater than every previous leader's token. */
+    /**
+     * Returns the fencing token, or empty if this node is not the leader. The token is greater than every previous
+     * leader's token.
+     */
     OptionalLong token();
 
     /**
@@ -58,20 +64,24 @@ public interface Leadership extends AutoCloseable {
     void removeListener(LeadershipListener listener);
 
     /**
-     * Runs a task whenever this node is the leader. The task has its own thread, which is interrupted when the leadership is lost.
+     * Runs a task whenever this node is the leader. The task has its own thread, which is interrupted when the
+     * leadership is lost.
      *
-     * <p>A task that returns normally runs again the next time this node becomes the leader. A task has failed if it throws, or if it
-     * returns with its interrupt status set, while this node is still the leader. Another candidate then takes over, if there is one.
+     * <p>A task that returns normally runs again the next time this node becomes the leader. A task has failed if it
+     * throws, or if it returns with its interrupt status set, while this node is still the leader. Another candidate
+     * then takes over, if there is one.
      *
-     * <p>The task must not close the node, because {@code close} would wait for the task. Close the node from another thread instead.
+     * <p>The task must not close the node, because {@code close} would wait for the task. Close the node from another
+     * thread instead.
      */
     void whileLeader(LeaderTask task);
 
     /**
-     * Sets how long the next leader waits for this node's tasks and listeners to return after {@link #resign} or {@link #close}. If you set
-     * a stop timeout, {@link io.arewealive.Awa#close} also waits up to that long for them.
+     * Sets how long the next leader waits for this node's tasks and listeners to return after {@link #resign} or
+     * {@link #close}. If you set a stop timeout, {@link io.arewealive.Awa#close} also waits up to that long for them.
      *
-     * <p>The timeout does not apply to a handover that AWA initiates, for example to balance a group. Such a handover waits indefinitely.
+     * <p>The timeout does not apply to a handover that AWA initiates, for example to balance a group. Such a handover
+     * waits indefinitely.
      *
      * @param time up to 24 h
      * @throws IllegalArgumentException if the time is out of range
@@ -87,8 +97,8 @@ public interface Leadership extends AutoCloseable {
     void resign();
 
     /**
-     * Withdraws this node's candidacy: notifies listeners, interrupts running tasks and lets another node take over. Returns immediately.
-     * Idempotent.
+     * Withdraws this node's candidacy: notifies listeners, interrupts running tasks and lets another node take over.
+     * Returns immediately. Idempotent.
      */
     @Override
     void close();

@@ -45,11 +45,12 @@ public record LeadershipOptions(int priority, boolean preempt, Optional<String> 
     }
 
     /**
-     * Returns a copy that adds the leadership to a balancing group. The leaderships of a group are spread evenly over the nodes, which is
-     * useful if you have one leadership for each partition of a queue. Use the same group on all nodes.
+     * Returns a copy that adds the leadership to a balancing group. The leaderships of a group are spread evenly over
+     * the nodes, which is useful if you have one leadership for each partition of a queue. Use the same group on all
+     * nodes.
      *
-     * <p>A vacant leadership goes to the candidate that holds the fewest leaderships of the group. A node that has held more than its share
-     * for 10 s hands the excess over.
+     * <p>A vacant leadership goes to the candidate that holds the fewest leaderships of the group. A node that has held
+     * more than its share for 10 s hands the excess over.
      *
      * @param group the group name, which follows the same rules as a leadership name
      * @throws IllegalArgumentException if the name is invalid

@@ -21,7 +21,8 @@ public sealed interface LockAttempt {
     record LockedElsewhere() implements LockAttempt {}
 
     /**
-     * The cluster could not decide, usually because this node has no quorum. Do not assume that another node is doing the work.
+     * The cluster could not decide, usually because this node has no quorum. Do not assume that another node is doing
+     * the work.
      *
      * @param message the reason, which is also logged as a warning
      */

@@ -28,11 +28,14 @@ public record PackageChange(Operation operation, String name, Optional<String> n
         RUN("Starts a package on a suitable node."),
         /** Stops a package until {@link #RUN}. */
         STOP("Stops a package until it is started again."),
-        /** Deletes a package, which must be stopped. With force, it is deleted even if it is unknown whether it is stopped. */
+        /**
+         * Deletes a package, which must be stopped. With force, it is deleted even if it is unknown whether it is
+         * stopped.
+         */
         DELETE("Deletes a package. It must be stopped."),
         /**
-         * Moves a package to a node, and prefers that node from now on. With force, the package is taken from an unreachable node, or from one
-         * that cannot stop it.
+         * Moves a package to a node, and prefers that node from now on. With force, the package is taken from an
+         * unreachable node, or from one that cannot stop it.
          */
         MOVE("Moves a package to a node, and prefers that node from now on."),
         /** Cancels the preference for the node to which a package was moved. It stays where it runs. */

@@ -52,7 +52,10 @@ public record PackageStatus(
         FAILING,
         /** Has failed and is stopped; another node is to take over. */
         FAILED,
-        /** May still run on its node; no other one starts it before a stop or a fence has succeeded, or an operator forces that. */
+        /**
+         * May still run on its node; no other one starts it before a stop or a fence has succeeded, or an operator
+         * forces that.
+         */
         BLOCKED;
 
         /** Returns whether a package in this state runs, at least in part. */

@@ -44,11 +44,12 @@ public interface Packages extends Repeatable {
     }
 
     /**
-     * Creates a package, or replaces its definition. A running package keeps its previous definition until it is stopped.
+     * Creates a package, or replaces its definition. A running package keeps its previous definition until it is
+     * stopped.
      *
      * @param name the name of the package, and of the control scripts on its nodes
-     * @param variables the variables that control scripts define, such as {@code start_timeout}, {@code ip} and {@code before}; also {@link
-     *     #SCRIPTED} and {@link #NODES}, for a package that consists only of addresses
+     * @param variables the variables that control scripts define, such as {@code start_timeout}, {@code ip} and
+     *     {@code before}; also {@link #SCRIPTED} and {@link #NODES}, for a package that consists only of addresses
      * @param timeout how long to wait for the outcome
      */
     Outcome define(CommandId commandId, String name, Map<String, String> variables, Duration timeout);

@@ -32,11 +32,12 @@ public sealed interface Schedule {
     /**
      * A schedule that follows a cron expression in the local time of a time zone.
      *
-     * <p>Daylight saving time changes neither drop nor duplicate a run. If the clocks skip the scheduled time, the job runs at the end of
-     * the skipped hour. If the scheduled time occurs twice, the job runs at the first occurrence. Jobs that run every few minutes or hours
-     * instead keep their interval across the change.
+     * <p>Daylight saving time changes neither drop nor duplicate a run. If the clocks skip the scheduled time, the job
+     * runs at the end of the skipped hour. If the scheduled time occurs twice, the job runs at the first occurrence.
+     * Jobs that run every few minutes or hours instead keep their interval across the change.
      *
-     * @param expression five fields as in a crontab, minutes first, or six with seconds first; {@code @daily} and similar are allowed
+     * @param expression five fields as in a crontab, minutes first, or six with seconds first; {@code @daily} and
+     *     similar are allowed
      * @param zone the time zone
      */
     record Cron(String expression, ZoneId zone, boolean makesUp) implements Schedule {
@@ -64,8 +65,8 @@ public sealed interface Schedule {
     }
 
     /**
-     * A schedule with a fixed interval. Intervals count from 1970-01-01T00:00:00Z, so that all nodes compute the same times. For example,
-     * an hourly job runs at each full hour in UTC.
+     * A schedule with a fixed interval. Intervals count from 1970-01-01T00:00:00Z, so that all nodes compute the same
+     * times. For example, an hourly job runs at each full hour in UTC.
      *
      * @param interval 1 s or more
      */

@@ -2,7 +2,10 @@ package io.arewealive.failover;
 
 import java.time.Instant;
 
-/** The code of a scheduled job, called on one node for each scheduled run. Use a {@link JobTask} if you need the fencing token. */
+/**
+ * The code of a scheduled job, called on one node for each scheduled run. Use a {@link JobTask} if you need the fencing
+ * token.
+ */
 @FunctionalInterface
 public interface ScheduledTask {
 

@@ -23,8 +23,8 @@ public record Takeover(
     }
 
     /**
-     * Returns the environment variables that describe this event to a program: {@code AWA_LEADERSHIP}, {@code AWA_NODE}, {@code AWA_TOKEN}
-     * and {@code AWA_BEFORE}.
+     * Returns the environment variables that describe this event to a program: {@code AWA_LEADERSHIP},
+     * {@code AWA_NODE}, {@code AWA_TOKEN} and {@code AWA_BEFORE}.
      */
     public Map<String, String> environment() {
         return Map.of(

@@ -1,6 +1,6 @@
 /**
- * Leader election, scheduled jobs, distributed locks and failover packages: work that runs on one node of the cluster at a time. Start with
- * {@link io.arewealive.failover.Failover}.
+ * Leader election, scheduled jobs, distributed locks and failover packages: work that runs on one node of the cluster
+ * at a time. Start with {@link io.arewealive.failover.Failover}.
  */
 @NullMarked
 package io.arewealive.failover;

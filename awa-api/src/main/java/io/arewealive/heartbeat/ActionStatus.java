@@ -38,7 +38,10 @@ public record ActionStatus(
         RUNNING,
         /** Has failed after the maximum number of attempts. Later actions wait for it. */
         FAILED,
-        /** The node ended or was lost before it reported the outcome. The action is repeated automatically only if that does no harm. */
+        /**
+         * The node ended or was lost before it reported the outcome. The action is repeated automatically only if that
+         * does no harm.
+         */
         UNKNOWN
     }
 

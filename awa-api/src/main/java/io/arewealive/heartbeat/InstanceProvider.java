@@ -3,8 +3,8 @@ package io.arewealive.heartbeat;
 import java.util.List;
 
 /**
- * Lists, starts and stops instances, such as the virtual machines of a cloud or a hypervisor. Its methods may block and may be called by several
- * threads at once.
+ * Lists, starts and stops instances, such as the virtual machines of a cloud or a hypervisor. Its methods may block and
+ * may be called by several threads at once.
  */
 @FunctionalInterface
 public interface InstanceProvider {
@@ -24,7 +24,8 @@ public interface InstanceProvider {
     List<Instance> list() throws Exception;
 
     /**
-     * Starts an instance, such as a virtual machine. Returns when the request has been accepted, not when the instance is running.
+     * Starts an instance, such as a virtual machine. Returns when the request has been accepted, not when the instance
+     * is running.
      *
      * @param name the name of the instance, as returned by {@link #list}
      * @throws Exception if the request fails
@@ -34,7 +35,8 @@ public interface InstanceProvider {
     }
 
     /**
-     * Stops an instance, such as a virtual machine. Returns when the request has been accepted, not when the instance has stopped.
+     * Stops an instance, such as a virtual machine. Returns when the request has been accepted, not when the instance
+     * has stopped.
      *
      * @param name the name of the instance, as returned by {@link #list}
      * @throws Exception if the request fails

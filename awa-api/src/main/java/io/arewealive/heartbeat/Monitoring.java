@@ -29,26 +29,30 @@ import java.util.List;
 public interface Monitoring {
 
     /**
-     * Starts monitoring a service. Replaces any service of the same name that was added earlier on this node. If several nodes have a
-     * service of this name, one of them monitors it at a time.
+     * Starts monitoring a service. Replaces any service of the same name that was added earlier on this node. If
+     * several nodes have a service of this name, one of them monitors it at a time.
      *
-     * @return a registration that stops the monitoring on this node when closed. The service disappears from the cluster once no node has
-     *     it
-     * @throws IllegalArgumentException if this node's configuration contains a service of this name, or if this node already has 1,000
-     *     services
+     * @return a registration that stops the monitoring on this node when closed. The service disappears from the
+     *     cluster once no node has it
+     * @throws IllegalArgumentException if this node's configuration contains a service of this name, or if this node
+     *     already has 1,000 services
      */
     Registration addService(Service service, Probe probe);
 
-    /** Adds a type of probe that checks can use on this node, until the returned object is closed. Replaces a provider of the same kind. */
+    /**
+     * Adds a type of probe that checks can use on this node, until the returned object is closed. Replaces a provider
+     * of the same kind.
+     */
     Registration addProbeType(ProbeProvider provider);
 
     /**
      * Starts to monitor the machines of a provider.
      *
-     * <p>If several nodes have a provider of this name, one of them queries it every {@code interval} and shares the result with the
-     * others. The number of queries therefore does not depend on the number of nodes.
+     * <p>If several nodes have a provider of this name, one of them queries it every {@code interval} and shares the
+     * result with the others. The number of queries therefore does not depend on the number of nodes.
      *
-     * @param name 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}; the provider itself is monitored as a service of this name
+     * @param name 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}; the provider itself is monitored as a
+     *     service of this name
      * @param interval 1 s to 1 h
      * @return stops the monitoring on this node when closed
      * @throws IllegalArgumentException if the name is invalid, or if this node already knows a service of this name
@@ -58,9 +62,9 @@ public interface Monitoring {
     /**
      * Adds a handler that receives every future state change of a service or a machine.
      *
-     * <p>If several nodes have a handler of this name, one of them is active at a time. When the active node is lost, another node
-     * continues from the last recorded position. A failed delivery is retried with a backoff of up to 1 min, and later changes wait until
-     * it succeeds.
+     * <p>If several nodes have a handler of this name, one of them is active at a time. When the active node is lost,
+     * another node continues from the last recorded position. A failed delivery is retried with a backoff of up to 1
+     * min, and later changes wait until it succeeds.
      *
      * @param name 1 to 57 letters, digits, {@code .}, {@code _} and {@code -}
      * @return removes the handler from this node when closed
@@ -104,8 +108,8 @@ public interface Monitoring {
     }
 
     /**
-     * Removes an action, and lets the actions that were waiting for it continue. By removing a demote action, you confirm that the service
-     * is no longer a primary.
+     * Removes an action, and lets the actions that were waiting for it continue. By removing a demote action, you
+     * confirm that the service is no longer a primary.
      */
     default void forgetAction(long id) {
         throw unsupported();
@@ -132,8 +136,8 @@ public interface Monitoring {
     }
 
     /**
-     * Stops monitoring a service that was added for all nodes. For a service that is no longer defined on any node, deletes the stored
-     * service and its role.
+     * Stops monitoring a service that was added for all nodes. For a service that is no longer defined on any node,
+     * deletes the stored service and its role.
      */
     default void deleteService(String service) {
         throw unsupported();

@@ -3,8 +3,8 @@ package io.arewealive.heartbeat;
 import io.arewealive.part.PartSettings;
 
 /**
- * Creates the probes of one kind, for {@code awa.services} and for checks. Found by {@link java.util.ServiceLoader}, or added to a node
- * with {@link Monitoring#addProbeType}.
+ * Creates the probes of one kind, for {@code awa.services} and for checks. Found by {@link java.util.ServiceLoader}, or
+ * added to a node with {@link Monitoring#addProbeType}.
  */
 public interface ProbeProvider {
 
@@ -19,8 +19,8 @@ public interface ProbeProvider {
     Probe create(PartSettings settings);
 
     /**
-     * Returns whether these probes may be used only in a node's own configuration, because they run, write or load something on that node.
-     * Other nodes and clients cannot request such probes.
+     * Returns whether these probes may be used only in a node's own configuration, because they run, write or load
+     * something on that node. Other nodes and clients cannot request such probes.
      */
     default boolean isOfOneNode() {
         return false;

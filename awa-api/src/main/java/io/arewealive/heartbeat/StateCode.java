@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The state of a service or an instance, or the result of a command, as a code for the command line, MBeans, AWA-MIB and JSON. The codes up
- * to {@code ER0024} match ScrambleDB's codes.
+ * The state of a service or an instance, or the result of a command, as a code for the command line, MBeans, AWA-MIB
+ * and JSON. The codes up to {@code ER0024} match ScrambleDB's codes.
  */
 public enum StateCode {
     /** The service responds as expected, or the command succeeded. */

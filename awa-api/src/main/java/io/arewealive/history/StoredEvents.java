@@ -57,7 +57,10 @@ public final class StoredEvents {
                 .or(() -> Optional.of(Instant.EPOCH));
     }
 
-    /** Returns when a node lost its quorum according to its local events; empty if it has regained the quorum since, or never lost it. */
+    /**
+     * Returns when a node lost its quorum according to its local events; empty if it has regained the quorum since, or
+     * never lost it.
+     */
     public static Optional<Instant> lastLossOfQuorum(List<Event> localEvents) {
         Optional<Instant> lost = Optional.empty();
         for (Event event : localEvents) {

@@ -1,4 +1,7 @@
-/** Computes availability, outages and placement history (which node ran a package or leadership) from the cluster's events. */
+/**
+ * Computes availability, outages and placement history (which node ran a package or leadership) from the cluster's
+ * events.
+ */
 @Internal
 @NullMarked
 package io.arewealive.history;

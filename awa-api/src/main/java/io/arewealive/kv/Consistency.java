@@ -4,7 +4,10 @@ package io.arewealive.kv;
 public enum Consistency {
     /** Linearizable: the result includes everything that was acknowledged before the read began. Needs a quorum. */
     LINEAR,
-    /** Reads this node's copy immediately, with or without a quorum. The data may be stale; {@link Reading.Found#age} tells how stale. */
+    /**
+     * Reads this node's copy immediately, with or without a quorum. The data may be stale; {@link Reading.Found#age}
+     * tells how stale.
+     */
     LOCAL;
 
     /** Returns the name in lower case, for example {@code linear}. */

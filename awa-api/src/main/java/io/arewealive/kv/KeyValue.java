@@ -85,7 +85,8 @@ public interface KeyValue extends Repeatable {
     }
 
     /**
-     * Sets a key if the condition "current value, operator, operand" is true, for example if the current value is less than the operand.
+     * Sets a key if the condition "current value, operator, operand" is true, for example if the current value is less
+     * than the operand.
      */
     default Outcome setIf(String key, Operator operator, KvValue operand, KvValue value) {
         return write(newCommandId(), new KvWrite.SetIf(key, operator, operand, value, 0), DEFAULT_TIMEOUT);
@@ -107,8 +108,8 @@ public interface KeyValue extends Repeatable {
     }
 
     /**
-     * Grants a lease, which gives keys a time to live (TTL). {@link Outcome.Done#lease()} returns the lease number, which is also a fencing
-     * token.
+     * Grants a lease, which gives keys a time to live (TTL). {@link Outcome.Done#lease()} returns the lease number,
+     * which is also a fencing token.
      */
     default Outcome grant(Duration timeToLive) {
         return write(newCommandId(), new KvWrite.Grant(timeToLive), DEFAULT_TIMEOUT);
@@ -133,7 +134,10 @@ public interface KeyValue extends Repeatable {
      */
     KvChanges changes(String prefix, long revision, int limit, Duration wait) throws InterruptedException;
 
-    /** Notifies a listener of all changes after {@code revision} of keys with this prefix, until the watch or this node is closed. */
+    /**
+     * Notifies a listener of all changes after {@code revision} of keys with this prefix, until the watch or this node
+     * is closed.
+     */
     KvWatch watch(String prefix, long revision, KvListener listener);
 
     /** Like {@link #watch(String, long, KvListener)}, but starts after the current revision of this node's copy. */

@@ -22,7 +22,8 @@ public sealed interface KvChanges {
     }
 
     /**
-     * This node no longer has all changes since the requested revision. Read the keys again, then continue from {@code revision}.
+     * This node no longer has all changes since the requested revision. Read the keys again, then continue from
+     * {@code revision}.
      *
      * @param revision the current revision of the store
      * @param floor the oldest revision from which changes are still available

@@ -5,8 +5,9 @@ import java.nio.charset.StandardCharsets;
 /**
  * The rules for keys.
  *
- * <p>A key has 1 to 512 bytes of UTF-8 without control characters. It consists of names separated by {@code /}, none of which is empty,
- * {@code .} or {@code ..}. A directory exists as long as there is a key below it; the empty text is the root directory.
+ * <p>A key has 1 to 512 bytes of UTF-8 without control characters. It consists of names separated by {@code /}, none of
+ * which is empty, {@code .} or {@code ..}. A directory exists as long as there is a key below it; the empty text is the
+ * root directory.
  */
 public final class KvKeys {
 
@@ -14,8 +15,9 @@ public final class KvKeys {
     public static final int MAX_BYTES = 512;
 
     /**
-     * The prefix of AWA's own records, such as the current leaders. Every client may read them; they have a separate size limit. Programs
-     * cannot write the records of leaderships, locks and schedules; operators can, with {@code awa kv set --force}.
+     * The prefix of AWA's own records, such as the current leaders. Every client may read them; they have a separate
+     * size limit. Programs cannot write the records of leaderships, locks and schedules; operators can, with
+     * {@code awa kv set --force}.
      */
     public static final String OWN = "awa/";
 
@@ -49,8 +51,8 @@ public final class KvKeys {
     }
 
     /**
-     * Checks a directory and returns it without a trailing {@code /}. The rules are those for keys, but the empty text is allowed and means
-     * the root.
+     * Checks a directory and returns it without a trailing {@code /}. The rules are those for keys, but the empty text
+     * is allowed and means the root.
      *
      * @throws IllegalArgumentException if the directory is invalid; the message states the violated rule
      */

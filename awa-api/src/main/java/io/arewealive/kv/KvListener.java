@@ -8,11 +8,11 @@ public interface KvListener {
     void changed(KvChange change);
 
     /**
-     * Called when this listener has missed changes, because it was too slow or this node caught up from a snapshot. Read the keys again;
-     * the next calls deliver the changes after {@code resumed}.
+     * Called when this listener has missed changes, because it was too slow or this node caught up from a snapshot.
+     * Read the keys again; the next calls deliver the changes after {@code resumed}.
      *
-     * <p>The default throws an exception, which the node reports in its log and status; the watch continues. A listener that keeps a copy
-     * of the values must override this method.
+     * <p>The default throws an exception, which the node reports in its log and status; the watch continues. A listener
+     * that keeps a copy of the values must override this method.
      *
      * @param after the revision up to which all changes were delivered
      * @param resumed the revision after which the delivery continues

@@ -10,7 +10,8 @@ import java.util.List;
  * @param revision the number of changes applied so far
  * @param floor the oldest revision from which changes are available on this node
  * @param keys the number of keys
- * @param bytes the size of the keys, except those below {@code awa/}: for each key its bytes, the bytes of its value, and 64
+ * @param bytes the size of the keys, except those below {@code awa/}: for each key its bytes, the bytes of its value,
+ *     and 64
  * @param maxBytes the limit for {@code bytes}, {@code awa.kv.max-bytes}
  * @param leases the number of active leases
  * @param lastLease the number of the newest lease, which is the greatest token so far

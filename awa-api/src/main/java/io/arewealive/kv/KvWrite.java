@@ -43,7 +43,10 @@ public sealed interface KvWrite {
     /** The maximum time to live of a lease that every version of AWA grants. */
     Duration MAX_LEASE = Duration.ofHours(24);
 
-    /** The maximum time to live of a lease or lock, 100 years. One above {@link #MAX_LEASE} is refused until all nodes support it. */
+    /**
+     * The maximum time to live of a lease or lock, 100 years. One above {@link #MAX_LEASE} is refused until all nodes
+     * support it.
+     */
     Duration MAX_LONG_LEASE = Duration.ofDays(36_525);
 
     /** @deprecated Use {@link #MAX_LEASE}. */
@@ -59,8 +62,8 @@ public sealed interface KvWrite {
     }
 
     /**
-     * Sets a key if comparing its current value with the operand yields true. There are separate outcomes for a missing key and for a key
-     * that already has the new value.
+     * Sets a key if comparing its current value with the operand yields true. There are separate outcomes for a missing
+     * key and for a key that already has the new value.
      */
     record SetIf(String key, Operator operator, KvValue operand, KvValue value, long lease) implements Put {
         /** Also checks that the operand is a number if the operator requires one. */
@@ -74,7 +77,10 @@ public sealed interface KvWrite {
         }
     }
 
-    /** Sets a key if its current value consists of exactly these bytes, or if the key is missing and {@code expected} is empty. */
+    /**
+     * Sets a key if its current value consists of exactly these bytes, or if the key is missing and {@code expected} is
+     * empty.
+     */
     record CompareAndSet(String key, Optional<KvValue> expected, KvValue value, long lease) implements Put {
         public CompareAndSet {
             KvKeys.requireKey(key);
@@ -144,7 +150,8 @@ public sealed interface KvWrite {
     }
 
     /**
-     * Changes nothing, but makes an {@link All} fail unless the key was last written at this revision, or is missing if the revision is 0.
+     * Changes nothing, but makes an {@link All} fail unless the key was last written at this revision, or is missing if
+     * the revision is 0.
      */
     record RequireRevision(String key, long revision) implements OfKey {
         public RequireRevision {

@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 /**
  * The comparison of a conditional write.
  *
- * <p>Two numbers are compared as numbers ({@code 10} is greater than {@code 9}, and {@code 1.0} equals {@code 1}), everything else by its
- * bytes. The operators that begin with a dash accept only numbers and yield false for anything else; the others also accept text.
+ * <p>Two numbers are compared as numbers ({@code 10} is greater than {@code 9}, and {@code 1.0} equals {@code 1}),
+ * everything else by its bytes. The operators that begin with a dash accept only numbers and yield false for anything
+ * else; the others also accept text.
  */
 public enum Operator {
     /** Equal. */
@@ -101,7 +102,9 @@ public enum Operator {
         };
     }
 
-    /** Parses a value as a decimal number with optional sign, decimal point and exponent; empty if it is not a number. */
+    /**
+     * Parses a value as a decimal number with optional sign, decimal point and exponent; empty if it is not a number.
+     */
     public static Optional<BigDecimal> number(KvValue value) {
         if (value.size() == 0 || value.size() > MAX_NUMBER) {
             return Optional.empty();

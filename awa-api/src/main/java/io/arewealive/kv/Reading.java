@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The result of a read: {@link Found}, {@link NoQuorum} or {@link NoLeader}. Call {@link #orElseThrow} to get the value.
+ * The result of a read: {@link Found}, {@link NoQuorum} or {@link NoLeader}. Call {@link #orElseThrow} to get the
+ * value.
  *
  * @param <T> the type of the value
  */
@@ -32,8 +33,8 @@ public sealed interface Reading<T> {
      * @param value the value
      * @param revision the revision of the store at which it was read
      * @param consistency {@link Consistency#LOCAL} marks a value that no quorum has confirmed
-     * @param age how long ago this node was last known to be up to date, zero for a linearizable read; empty if it has not been up to date
-     *     since startup
+     * @param age how long ago this node was last known to be up to date, zero for a linearizable read; empty if it has
+     *     not been up to date since startup
      */
     record Found<T>(T value, long revision, Consistency consistency, Optional<Duration> age) implements Reading<T> {}
 

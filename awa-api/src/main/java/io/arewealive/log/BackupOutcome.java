@@ -6,7 +6,8 @@ public sealed interface BackupOutcome {
     /**
      * The backup is ready; {@link Log#backupPart} returns it in parts.
      *
-     * @param id identifies the backup. The server keeps one at a time, until the last part is read or another backup is created
+     * @param id identifies the backup. The server keeps one at a time, until the last part is read or another backup is
+     *     created
      * @param bytes its size
      * @param index the last log entry that it includes
      * @param version the version of the node table in it

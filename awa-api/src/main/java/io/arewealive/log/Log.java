@@ -37,10 +37,12 @@ public interface Log extends Repeatable {
     /**
      * Makes a node a preferred voter.
      *
-     * <p>The node table stores this choice ({@code Votes.ADDED}), and the choice overrides the node's own configuration. The Raft leader
-     * makes the node a voter once the node has caught up. The number of voters stays odd and does not exceed {@code awa.voters.max}.
+     * <p>The node table stores this choice ({@code Votes.ADDED}), and the choice overrides the node's own
+     * configuration. The Raft leader makes the node a voter once the node has caught up. The number of voters stays odd
+     * and does not exceed {@code awa.voters.max}.
      *
-     * <p>This method waits until the node is a voter. If the timeout elapses first, the outcome is {@link Outcome.Pending}.
+     * <p>This method waits until the node is a voter. If the timeout elapses first, the outcome is
+     * {@link Outcome.Pending}.
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
@@ -66,9 +68,10 @@ public interface Log extends Repeatable {
     /**
      * Removes a node from the voters; it continues as an observer.
      *
-     * <p>The node table stores this choice ({@code Votes.REMOVED}) across restarts until the node is added again. A leader hands over
-     * first. The request is refused if no other regular (non-witness) node that may vote is online. This call waits until the node is no
-     * longer a voter; if it still is one after the timeout, the outcome is {@link Outcome.Pending}.
+     * <p>The node table stores this choice ({@code Votes.REMOVED}) across restarts until the node is added again. A
+     * leader hands over first. The request is refused if no other regular (non-witness) node that may vote is online.
+     * This call waits until the node is no longer a voter; if it still is one after the timeout, the outcome is
+     * {@link Outcome.Pending}.
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
@@ -81,8 +84,9 @@ public interface Log extends Repeatable {
     Outcome remove(CommandId commandId, NodeId node, Duration timeout);
 
     /**
-     * Tests whether the cluster accepts writes, by sending a command that changes nothing. If the command is applied, the Raft leader is
-     * working and a quorum can write. The {@linkplain Outcome.Done#number number} of the outcome is the command's log index.
+     * Tests whether the cluster accepts writes, by sending a command that changes nothing. If the command is applied,
+     * the Raft leader is working and a quorum can write. The {@linkplain Outcome.Done#number number} of the outcome is
+     * the command's log index.
      *
      * @param timeout how long to wait; 1 ms to 10 min
      */
@@ -96,7 +100,8 @@ public interface Log extends Repeatable {
     SnapshotOutcome snapshot(Duration timeout);
 
     /**
-     * Creates a consistent backup of the replicated state. It includes everything that was acknowledged before this call.
+     * Creates a consistent backup of the replicated state. It includes everything that was acknowledged before this
+     * call.
      *
      * @param timeout how long the leader may take to confirm the state; 1 ms to 10 min
      */
@@ -108,8 +113,8 @@ public interface Log extends Repeatable {
      * @param id the id from {@link BackupOutcome.Ready}
      * @param offset where the part begins, in bytes
      * @param most the maximum size of the part, 1 byte to 1 MiB; only the last part is smaller
-     * @throws IllegalStateException if the backup is no longer available, or if another server responds than the one that created it; start
-     *     again with {@link #backup}
+     * @throws IllegalStateException if the backup is no longer available, or if another server responds than the one
+     *     that created it; start again with {@link #backup}
      */
     byte[] backupPart(String id, long offset, int most);
 }

@@ -19,11 +19,12 @@ import java.util.OptionalLong;
  * @param role its current role: leader, voter, witness, observer or none
  * @param state whether it is alive, as observed by the reporting node
  * @param votes whether it may become a voter, and who decided that
- * @param witness whether it is a witness: a node that runs no work, and normally votes only while there are too few regular nodes
- * @param match the index up to which it has the log. If the leader reports this, the index on the node's disk; otherwise the index that the
- *     node last reported as applied. Empty if unknown
- * @param lag the number of entries by which it is behind the end of the log (reported by the leader) or behind the committed index
- *     (reported by other nodes); empty if unknown
+ * @param witness whether it is a witness: a node that runs no work, and normally votes only while there are too few
+ *     regular nodes
+ * @param match the index up to which it has the log. If the leader reports this, the index on the node's disk;
+ *     otherwise the index that the node last reported as applied. Empty if unknown
+ * @param lag the number of entries by which it is behind the end of the log (reported by the leader) or behind the
+ *     committed index (reported by other nodes); empty if unknown
  * @param lastContact when the reporting node last heard from it; empty if never
  */
 public record LogMember(

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param epoch the epoch; starts at 1 and increases by one with each forced recovery
  * @param commit the highest index known to be on the disks of a majority
  * @param applied the highest index that the reporting node has applied
- * @param firstIndex the first entry that the reporting node holds in memory for lagging nodes; nodes that need older entries receive a
- *     snapshot
+ * @param firstIndex the first entry that the reporting node holds in memory for lagging nodes; nodes that need older
+ *     entries receive a snapshot
  * @param lastIndex the last index of its log
  * @param joint whether the set of voters is changing (joint consensus)
  * @param members all nodes in the node table, by name
@@ -131,7 +131,10 @@ public record LogStatus(
                 viewer, leader, quorum, term, epoch, commit, applied, firstIndex, lastIndex, joint, all, disk);
     }
 
-    /** Returns whether the reporting node is the leader, so that it knows exactly what the other nodes have on their disks. */
+    /**
+     * Returns whether the reporting node is the leader, so that it knows exactly what the other nodes have on their
+     * disks.
+     */
     public boolean isLeader() {
         return leader.equals(Optional.of(viewer));
     }

@@ -49,8 +49,8 @@ public interface Maintenance extends Repeatable {
     int MAX_REASON = 200;
 
     /**
-     * Starts a maintenance window for a node or the whole cluster. If that node or the cluster already has a window, the new window
-     * replaces it.
+     * Starts a maintenance window for a node or the whole cluster. If that node or the cluster already has a window,
+     * the new window replaces it.
      *
      * @param node the node; empty for the whole cluster
      * @param time the duration, from {@link #MIN_TIME} to {@link #MAX_TIME}
@@ -80,8 +80,8 @@ public interface Maintenance extends Repeatable {
     Outcome end(CommandId commandId, Optional<NodeId> node, Duration timeout);
 
     /**
-     * Starts or replaces the maintenance window of a failover package, a service or a machine. During the window, AWA raises no alerts for
-     * the resource and takes no automatic action on it. A package stays on its node.
+     * Starts or replaces the maintenance window of a failover package, a service or a machine. During the window, AWA
+     * raises no alerts for the resource and takes no automatic action on it. A package stays on its node.
      *
      * @param resource {@code package.NAME}, {@code service.NAME} or, for a machine, {@code instance.NAME}
      * @param time the duration, from {@link #MIN_TIME} to {@link #MAX_TIME}
@@ -93,12 +93,12 @@ public interface Maintenance extends Repeatable {
     }
 
     /**
-     * Starts maintenance of a package like {@link #beginFor}, and keeps the package and its addresses running when its AWA server shuts
-     * down cleanly. The restarted server adopts the package. Until then, another node starts the package only after fencing or a forced
-     * move.
+     * Starts maintenance of a package like {@link #beginFor}, and keeps the package and its addresses running when its
+     * AWA server shuts down cleanly. The restarted server adopts the package. Until then, another node starts the
+     * package only after fencing or a forced move.
      *
-     * <p>The request is refused if the package has a watchdog or relations to other packages, or if any server runs an earlier version
-     * without this feature.
+     * <p>The request is refused if the package has a watchdog or relations to other packages, or if any server runs an
+     * earlier version without this feature.
      *
      * @param packageName the name of the package, without a prefix
      */
@@ -108,7 +108,8 @@ public interface Maintenance extends Repeatable {
     }
 
     /**
-     * Turns off maintenance mode for a failover package, a service or a machine. The call also succeeds if maintenance mode is already off.
+     * Turns off maintenance mode for a failover package, a service or a machine. The call also succeeds if maintenance
+     * mode is already off.
      *
      * @param resource as in {@link #beginFor}
      */

@@ -1,4 +1,7 @@
-/** Maintenance mode: temporarily suppresses alerts and automatic repairs for nodes, failover packages, services and machines. */
+/**
+ * Maintenance mode: temporarily suppresses alerts and automatic repairs for nodes, failover packages, services and
+ * machines.
+ */
 @NullMarked
 package io.arewealive.maintenance;
 

@@ -3,8 +3,8 @@ package io.arewealive.node;
 import java.util.HexFormat;
 
 /**
- * The hash of a change list up to one version: the first 128 bits of SHA-256 over the hash before it and the encoded change. Two
- * nodes with the same version and the same hash have applied the same changes in the same order.
+ * The hash of a change list up to one version: the first 128 bits of SHA-256 over the hash before it and the encoded
+ * change. Two nodes with the same version and the same hash have applied the same changes in the same order.
  *
  * @param high the first 64 bits
  * @param low the next 64 bits

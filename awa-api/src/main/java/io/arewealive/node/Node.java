@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * @param lifetime how long the entry is kept
  * @param votes whether the node may become a voter
  * @param witness whether the node votes and runs nothing
- * @param claimed whether a process has ever used this id; an entry that was added by hand or restored is unclaimed until its node joins
+ * @param claimed whether a process has ever used this id; an entry that was added by hand or restored is unclaimed
+ *     until its node joins
  * @param pinned whether an operator set the address, which then overrides the one that the node reports
  */
 public record Node(
@@ -87,8 +88,9 @@ public record Node(
     private static final int MAX_QUOTED = 80;
 
     /**
-     * Checks every field; the exception names the invalid one. For the name and the host, only the characters and the length are checked
-     * here, so that entries older than the rules of {@link #requireName} and {@link #requireHost} stay readable.
+     * Checks every field; the exception names the invalid one. For the name and the host, only the characters and the
+     * length are checked here, so that entries older than the rules of {@link #requireName} and {@link #requireHost}
+     * stay readable.
      */
     public Node {
         Objects.requireNonNull(id, "id");
@@ -120,8 +122,8 @@ public record Node(
     }
 
     /**
-     * Checks a name and returns it. A name must not begin like an option or a hidden file, because scripts and monitoring systems put names
-     * into command lines and paths.
+     * Checks a name and returns it. A name must not begin like an option or a hidden file, because scripts and
+     * monitoring systems put names into command lines and paths.
      *
      * @throws IllegalArgumentException if the name is invalid; the message states the rule
      */
@@ -133,8 +135,8 @@ public record Node(
     }
 
     /**
-     * Checks a host and returns it: a host name, an IPv4 address or an IPv6 address. Only IPv6 addresses contain colons, and {@code %}
-     * before the zone.
+     * Checks a host and returns it: a host name, an IPv4 address or an IPv6 address. Only IPv6 addresses contain
+     * colons, and {@code %} before the zone.
      *
      * @throws IllegalArgumentException if the host is invalid; the message states the rule
      */

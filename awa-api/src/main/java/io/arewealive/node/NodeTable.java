@@ -38,14 +38,18 @@ public interface NodeTable extends Repeatable {
     Optional<Node> find(String nameOrId);
 
     /**
-     * Returns the changes after {@code version}, or the complete table if that version is older than the compaction floor.
+     * Returns the changes after {@code version}, or the complete table if that version is older than the compaction
+     * floor.
      *
      * @param version 0 or more; for a version ahead of the table, the result is an empty list
      * @param limit the maximum number of changes to return; 1 to 100,000
      */
     ChangesSince changesSince(long version, int limit);
 
-    /** Adds a permanent entry for a node that has not joined yet. The node with this name takes over the entry when it joins. */
+    /**
+     * Adds a permanent entry for a node that has not joined yet. The node with this name takes over the entry when it
+     * joins.
+     */
     default Outcome add(String name, String host, int port) {
         return add(newCommandId(), name, host, port, DEFAULT_TIMEOUT);
     }
@@ -81,8 +85,8 @@ public interface NodeTable extends Repeatable {
     Outcome delete(CommandId commandId, NodeId id, boolean force, Duration timeout);
 
     /**
-     * Returns the outcome of an earlier command of any type, as far as this node knows it. If the result is {@link Outcome.Unknown}, call
-     * this again later.
+     * Returns the outcome of an earlier command of any type, as far as this node knows it. If the result is
+     * {@link Outcome.Unknown}, call this again later.
      */
     default Outcome outcomeOf(CommandId commandId) {
         return fateOf(commandId);

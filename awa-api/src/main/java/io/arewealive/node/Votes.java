@@ -1,7 +1,8 @@
 package io.arewealive.node;
 
 /**
- * Whether a node may become a voter of the replicated log, and who decided that. An operator's decision overrides the node's decision.
+ * Whether a node may become a voter of the replicated log, and who decided that. An operator's decision overrides the
+ * node's decision.
  */
 public enum Votes {
     /** The leader may make it a voter when one is needed. */

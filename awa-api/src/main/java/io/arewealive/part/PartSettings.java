@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The settings of one named component, such as a service or a driver. Keys are relative: for the service {@code web}, {@code url} stands
- * for {@code awa.services.web.url}.
+ * The settings of one named component, such as a service or a driver. Keys are relative: for the service {@code web},
+ * {@code url} stands for {@code awa.services.web.url}.
  */
 public interface PartSettings {
 

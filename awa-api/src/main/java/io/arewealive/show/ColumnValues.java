@@ -16,7 +16,10 @@ import java.util.OptionalLong;
 @FunctionalInterface
 public interface ColumnValues {
 
-    /** Returns the value of a column as an instance of the class that its {@link Kind} specifies; empty if it is unknown. */
+    /**
+     * Returns the value of a column as an instance of the class that its {@link Kind} specifies; empty if it is
+     * unknown.
+     */
     Optional<?> find(String column);
 
     /** Creates an instance from a map; values that are not in the map are unknown. */

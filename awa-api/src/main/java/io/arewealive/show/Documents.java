@@ -21,7 +21,10 @@ public final class Documents {
 
     private Documents() {}
 
-    /** Returns a document with all columns, in their order. Unknown values are {@code null}, and so is a nested part without any known value. */
+    /**
+     * Returns a document with all columns, in their order. Unknown values are {@code null}, and so is a nested part
+     * without any known value.
+     */
     public static <T> Map<String, @Nullable Object> of(Columns<T> columns, T row) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
         Map<String, Map<String, @Nullable Object>> parts = new HashMap<>();

@@ -14,8 +14,8 @@ public interface EventReceiver {
     /**
      * Sends events in order, and returns immediately.
      *
-     * @param then the callback, which must be called exactly once, on any thread. Pass the cause of the failure if any event was not
-     *     delivered, or an empty value on success
+     * @param then the callback, which must be called exactly once, on any thread. Pass the cause of the failure if any
+     *     event was not delivered, or an empty value on success
      */
     void send(List<Event> events, Consumer<Optional<String>> then);
 }

@@ -23,20 +23,23 @@ public interface ExtensionContext extends ExtensionSettings {
         return awa().settings().effective();
     }
 
-    /** Returns the object of this type that the host application passed to the builder, for example its {@code MBeanServer}. */
+    /**
+     * Returns the object of this type that the host application passed to the builder, for example its
+     * {@code MBeanServer}.
+     */
     <T> Optional<T> resource(Class<T> type);
 
     /**
-     * Returns whether the instance is embedded in an application rather than run by the launcher; false by default. A management
-     * interface cannot abort the startup of an embedded instance; see {@link NodeExtension#open}.
+     * Returns whether the instance is embedded in an application rather than run by the launcher; false by default. A
+     * management interface cannot abort the startup of an embedded instance; see {@link NodeExtension#open}.
      */
     default boolean isEmbedded() {
         return false;
     }
 
     /**
-     * Returns the instance's data directory, in which this interface can store a small file; empty if the instance stores nothing on
-     * disk.
+     * Returns the instance's data directory, in which this interface can store a small file; empty if the instance
+     * stores nothing on disk.
      */
     default Optional<Path> directory() {
         return Optional.empty();
@@ -55,22 +58,22 @@ public interface ExtensionContext extends ExtensionSettings {
     void reportProblems(List<Problem> problems);
 
     /**
-     * Creates a daemon thread for this interface, without starting it. If {@code work} throws, the failure is logged and reported in
-     * the status of this instance, and {@code work} is restarted after a short delay. This repeats until {@code work} returns
-     * normally or the thread is interrupted.
+     * Creates a daemon thread for this interface, without starting it. If {@code work} throws, the failure is logged
+     * and reported in the status of this instance, and {@code work} is restarted after a short delay. This repeats
+     * until {@code work} returns normally or the thread is interrupted.
      */
     Thread thread(String name, Runnable work);
 
     /**
-     * Delivers the cluster events that a receiver accepts, in order and at least once. Receivers with the same name on several nodes
-     * count as one receiver: the first online node sends the events, and the next node takes over if that node fails. A receiver
-     * that keeps failing is reported as a problem in the status.
+     * Delivers the cluster events that a receiver accepts, in order and at least once. Receivers with the same name on
+     * several nodes count as one receiver: the first online node sends the events, and the next node takes over if that
+     * node fails. A receiver that keeps failing is reported as a problem in the status.
      *
-     * <p>The receiver also gets events with the number 0: when the quorum is lost, when the quorum is regained, and after a gap in
-     * the events. After a gap, the receiver gets a {@code RESYNC} event, followed by the open alerts.
+     * <p>The receiver also gets events with the number 0: when the quorum is lost, when the quorum is regained, and
+     * after a gap in the events. After a gap, the receiver gets a {@code RESYNC} event, followed by the open alerts.
      *
-     * <p>The default implementation is for contexts that are not provided by a node. It sends each cluster event once, while the
-     * instance is the Raft leader.
+     * <p>The default implementation is for contexts that are not provided by a node. It sends each cluster event once,
+     * while the instance is the Raft leader.
      *
      * @param name the receiver name, consisting of letters, digits and {@code ._-}
      */

@@ -64,8 +64,8 @@ public record ClusterStatus(
         Sections sections) {
 
     /**
-     * The columns of this record. Nodes, problems and sections have no columns, so they are empty in a status that is read from
-     * columns.
+     * The columns of this record. Nodes, problems and sections have no columns, so they are empty in a status that is
+     * read from columns.
      */
     public static final Columns<ClusterStatus> COLUMNS = new Columns<>(
             "ClusterStatus",
@@ -234,8 +234,8 @@ public record ClusterStatus(
     }
 
     /**
-     * Returns each job's last run if that run failed or has an unknown outcome. Omits runs that will be repeated, and jobs that are paused
-     * or unregistered.
+     * Returns each job's last run if that run failed or has an unknown outcome. Omits runs that will be repeated, and
+     * jobs that are paused or unregistered.
      */
     public List<ScheduleStatus> failedRuns() {
         Set<String> healthy = jobs().stream()

@@ -8,8 +8,8 @@ public enum Health {
     /** No problem. */
     OK,
     /**
-     * There is a warning. For example, a node is suspect, lagging or has never been seen, a permanent node has left, or an ephemeral node
-     * is offline.
+     * There is a warning. For example, a node is suspect, lagging or has never been seen, a permanent node has left, or
+     * an ephemeral node is offline.
      */
     WARNING,
     /** A permanent node is offline, there is no quorum, or there is another critical problem. */

@@ -12,7 +12,10 @@ public enum NodeState {
     OFFLINE,
     /** The node left gracefully. */
     LEFT,
-    /** The node is in the node table, but the reporting node has learned nothing about it since the reporting node started. */
+    /**
+     * The node is in the node table, but the reporting node has learned nothing about it since the reporting node
+     * started.
+     */
     UNKNOWN;
 
     /** Returns the value in JSON and MBeans: {@code online suspect offline left unknown}. */
@@ -20,7 +23,10 @@ public enum NodeState {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns a sentence that says that a node is in this state, such as {@code db-2 is offline} or {@code db-2 has left}. */
+    /**
+     * Returns a sentence that says that a node is in this state, such as {@code db-2 is offline} or
+     * {@code db-2 has left}.
+     */
     public String describe(String nodeName) {
         return nodeName + (this == LEFT ? " has left" : " is " + word());
     }

@@ -27,20 +27,22 @@ import java.util.OptionalLong;
  * @param version the version of its copy of the node table, from its last heartbeat
  * @param lag the number of changes by which it is behind the highest version that the reporting node knows; 0 or more
  * @param latencyMillis the round-trip time to the node, in milliseconds
- * @param clockOffsetMillis the node's clock minus the reporting node's clock, in milliseconds, estimated from half the round-trip time
+ * @param clockOffsetMillis the node's clock minus the reporting node's clock, in milliseconds, estimated from half the
+ *     round-trip time
  * @param lastSeen when the reporting node last heard from it
- * @param since when it entered this state. Once the cluster has agreed on a time, that time is by the leader's clock and is the same
- *     on all nodes. Until then, the time observed by the reporting node is used. For an online node, the time is never earlier than
- *     the last period in which no leader monitored the nodes
+ * @param since when it entered this state. Once the cluster has agreed on a time, that time is by the leader's clock
+ *     and is the same on all nodes. Until then, the time observed by the reporting node is used. For an online node,
+ *     the time is never earlier than the last period in which no leader monitored the nodes
  * @param uptimeSeconds how long its process has been running
  * @param software its version of AWA
  * @param protocol the version of its wire protocol
  * @param maintenance its maintenance window, which suppresses alerts
- * @param reason why it is in this state: {@code process ended}, {@code unreachable}, {@code paused 7.2 s}, {@code flapping}, …; empty for
- *     an online node without anything to report
+ * @param reason why it is in this state: {@code process ended}, {@code unreachable}, {@code paused 7.2 s},
+ *     {@code flapping}, …; empty for an online node without anything to report
  * @param java the version of Java that it runs on
- * @param reportedBy the node that supplied the state to the reporting node: the leader or, without a quorum, the node that observed
- *     the state. Empty if the reporting node monitors the node directly, as in every cluster of up to six nodes
+ * @param reportedBy the node that supplied the state to the reporting node: the leader or, without a quorum, the node
+ *     that observed the state. Empty if the reporting node monitors the node directly, as in every cluster of up to six
+ *     nodes
  * @param reportedAt when the state was last confirmed by the node in {@code reportedBy}
  */
 public record NodeStatus(

@@ -3,12 +3,14 @@ package io.arewealive.status;
 import io.arewealive.show.Words;
 
 /**
- * Identifies the type of a {@link Problem}. Unlike messages, codes stay the same in later versions, although new codes may be added.
- * JSON, JMX, SNMP and metrics show {@link #NO_QUORUM} as {@code no-quorum}, and so on. The manual's troubleshooting page has a
- * section for each code.
+ * Identifies the type of a {@link Problem}. Unlike messages, codes stay the same in later versions, although new codes
+ * may be added. JSON, JMX, SNMP and metrics show {@link #NO_QUORUM} as {@code no-quorum}, and so on. The manual's
+ * troubleshooting page has a section for each code.
  */
 public enum ProblemCode {
-    /** The problem has no code that this version knows. It comes from a node of another version, or from an extension. */
+    /**
+     * The problem has no code that this version knows. It comes from a node of another version, or from an extension.
+     */
     UNKNOWN,
     /** A node is offline. */
     NODE_OFFLINE,

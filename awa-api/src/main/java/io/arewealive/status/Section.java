@@ -16,9 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A list in the cluster status other than the node list, such as the jobs or the packages. Every section appears in {@code awa
- * status}, JSON, MBeans and messages
- * between nodes.
+ * A list in the cluster status other than the node list, such as the jobs or the packages. Every section appears in
+ * {@code awa status}, JSON, MBeans and messages between nodes.
  *
  * @param <T> the type of its rows
  */
@@ -156,8 +155,8 @@ public final class Section<T> {
     }
 
     /**
-     * Returns the columns to show in a human-readable table. Optional columns are included only if one of the rows has a value for
-     * them.
+     * Returns the columns to show in a human-readable table. Optional columns are included only if one of the rows has
+     * a value for them.
      */
     public List<String> shown(List<T> rows) {
         return Stream.concat(shown.stream(), optionalColumns.stream().filter(remark -> hasValue(remark, rows)))

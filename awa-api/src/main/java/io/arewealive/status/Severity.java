@@ -23,8 +23,8 @@ public enum Severity {
     }
 
     /**
-     * Returns {@link #INFO} if the state has a known cause, such as maintenance, because no alert is needed then. Otherwise returns
-     * {@link #of(StateCode)}.
+     * Returns {@link #INFO} if the state has a known cause, such as maintenance, because no alert is needed then.
+     * Otherwise returns {@link #of(StateCode)}.
      */
     public static Severity of(StateCode code, Optional<String> cause) {
         return cause.isPresent() ? INFO : of(code);

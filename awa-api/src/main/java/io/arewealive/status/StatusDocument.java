@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The document that {@code awa status --json} and {@code /status.json} write, in the form of {@link Documents}. JSON fields never
- * change their meaning within a {@code schema} version, but new fields may be added.
+ * The document that {@code awa status --json} and {@code /status.json} write, in the form of {@link Documents}. JSON
+ * fields never change their meaning within a {@code schema} version, but new fields may be added.
  */
 @Internal
 @SuppressWarnings("exports") // users do not need JSpecify on the module path

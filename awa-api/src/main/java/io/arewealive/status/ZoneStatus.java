@@ -5,15 +5,16 @@ import io.arewealive.show.Columns;
 import java.util.List;
 
 /**
- * A zone: a group of nodes that may fail together, as configured with {@code awa.node.zone}. A node is not listed until the
- * reporting node has heard from it.
+ * A zone: a group of nodes that may fail together, as configured with {@code awa.node.zone}. A node is not listed until
+ * the reporting node has heard from it.
  *
  * @param name the name of the zone
  * @param nodes the names of the nodes in the zone
  * @param voters the names of the voters in the zone
- * @param essential whether losing the zone now would block all writes, regardless of where the database or tie-breaker is
- * @param dependsOn the dependencies without a known zone that must survive the loss of this zone for writes to continue: the
- *     database, the tie-breaker, or nodes
+ * @param essential whether losing the zone now would block all writes, regardless of where the database or tie-breaker
+ *     is
+ * @param dependsOn the dependencies without a known zone that must survive the loss of this zone for writes to
+ *     continue: the database, the tie-breaker, or nodes
  */
 public record ZoneStatus(
         String name, List<String> nodes, List<String> voters, boolean essential, List<String> dependsOn) {

@@ -1,6 +1,8 @@
 package io.arewealive.text;
 
-/** Makes text from other sources safe to print: a name or a message must not be able to control the reader's terminal. */
+/**
+ * Makes text from other sources safe to print: a name or a message must not be able to control the reader's terminal.
+ */
 public final class Printable {
 
     private Printable() {}

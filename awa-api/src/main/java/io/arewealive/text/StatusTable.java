@@ -80,13 +80,17 @@ public final class StatusTable {
         return lines(status, wide, colours, Screen.NONE);
     }
 
-    /** Formats as much of the status as fits on the screen. Problems take precedence, and the text states how much is omitted. */
+    /**
+     * Formats as much of the status as fits on the screen. Problems take precedence, and the text states how much is
+     * omitted.
+     */
     public static List<String> lines(ClusterStatus status, boolean wide, boolean colours, Screen screen) {
         return lines(headline(status), status, wide, colours, screen);
     }
 
     /**
-     * Formats a status that was read from a file because no node could be reached. The headline states that the current state is unknown.
+     * Formats a status that was read from a file because no node could be reached. The headline states that the current
+     * state is unknown.
      */
     public static List<String> lastKnown(ClusterStatus status, boolean wide, boolean colours, Screen screen) {
         String headline = "Cluster " + status.cluster() + ": NOT KNOWN; version " + status.version()

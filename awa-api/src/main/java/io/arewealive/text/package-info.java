@@ -1,4 +1,6 @@
-/** Human-readable output: tables with aligned columns, with or without colors, complete or truncated to the screen size. */
+/**
+ * Human-readable output: tables with aligned columns, with or without colors, complete or truncated to the screen size.
+ */
 @Internal
 @NullMarked
 package io.arewealive.text;

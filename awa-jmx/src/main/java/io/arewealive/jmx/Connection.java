@@ -17,7 +17,10 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** A connection to the MBeans of one node. A broken connection is not re-established. Every call has a timeout. Thread-safe. */
+/**
+ * A connection to the MBeans of one node. A broken connection is not re-established. Every call has a timeout.
+ * Thread-safe.
+ */
 final class Connection implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);

@@ -38,7 +38,8 @@ public final class JmxExtension implements NodeExtension {
      * Registers the MBeans.
      *
      * @throws IllegalStateException if another instance has registered the same names
-     * @throws StartException instead of {@code IllegalStateException} in an embedded node, which then waits until the names are free
+     * @throws StartException instead of {@code IllegalStateException} in an embedded node, which then waits until the
+     *     names are free
      */
     @Override
     public AutoCloseable open(ExtensionContext context) {

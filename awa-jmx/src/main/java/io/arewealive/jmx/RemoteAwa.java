@@ -82,11 +82,12 @@ public final class RemoteAwa implements Server {
     /**
      * Connects to one of several nodes of a cluster.
      *
-     * <p>The connection is used until it breaks. Then the client connects to the next server that is reachable, and repeats the call as
-     * long as its timeout has not expired. Writes keep their command id, so that they are applied at most once.
+     * <p>The connection is used until it breaks. Then the client connects to the next server that is reachable, and
+     * repeats the call as long as its timeout has not expired. Writes keep their command id, so that they are applied
+     * at most once.
      *
-     * @param servers the servers in the order in which they are tried; each is requested again before every connection, because an address
-     *     or password may have changed
+     * @param servers the servers in the order in which they are tried; each is requested again before every connection,
+     *     because an address or password may have changed
      * @param timeout the timeout for connecting to each server and for each response; 1 ms to 1 min
      * @throws RemoteAwaException if none of the servers can be reached
      */
@@ -114,8 +115,9 @@ public final class RemoteAwa implements Server {
     /**
      * The key-value store, accessed through the server.
      *
-     * <p>At most 16 watches and event followers can be open at the same time. Each watch has its own connection and a daemon thread {@code
-     * awa-kv-watch-N}. It continues at its revision after a lost connection, and stops when this object is closed.
+     * <p>At most 16 watches and event followers can be open at the same time. Each watch has its own connection and a
+     * daemon thread {@code awa-kv-watch-N}. It continues at its revision after a lost connection, and stops when this
+     * object is closed.
      */
     @Override
     public KeyValue keyValue() {
@@ -133,17 +135,19 @@ public final class RemoteAwa implements Server {
     }
 
     /**
-     * Subscribes to an event stream. Each event is delivered once, in order, on a daemon thread {@code awa-events-N} with its own
-     * connection.
+     * Subscribes to an event stream. Each event is delivered once, in order, on a daemon thread {@code awa-events-N}
+     * with its own connection.
      *
-     * <p>After a lost connection, the follower continues with the next event. If several servers are configured, it can continue on another
-     * server, because cluster events have the same numbers on all nodes. Events that are no longer stored are reported as one
-     * {@code RESYNC}, as in {@link Events#since}.
+     * <p>After a lost connection, the follower continues with the next event. If several servers are configured, it can
+     * continue on another server, because cluster events have the same numbers on all nodes. Events that are no longer
+     * stored are reported as one {@code RESYNC}, as in {@link Events#since}.
      *
-     * <p>At most 16 followers and key watches can be open at the same time. The follower stops when this object is closed.
+     * <p>At most 16 followers and key watches can be open at the same time. The follower stops when this object is
+     * closed.
      *
      * @param stream the events of the cluster, or the local events of a single server
-     * @param after delivery begins with the first event after this number; pass {@code events().last(stream)} to receive only new events
+     * @param after delivery begins with the first event after this number; pass {@code events().last(stream)} to
+     *     receive only new events
      * @param listener may block; events that are not yet delivered remain on the server
      * @throws IllegalArgumentException for local events if several servers are configured
      */

@@ -29,11 +29,17 @@ public final class RemoteAwaException extends RuntimeException {
     public enum Reason {
         /** No connection could be established, so no request was sent; a retry is safe. Exit code 69. */
         NOT_REACHABLE(69),
-        /** The connection was lost or the timeout expired before the response arrived; the request may have been executed. Exit code 69. */
+        /**
+         * The connection was lost or the timeout expired before the response arrived; the request may have been
+         * executed. Exit code 69.
+         */
         NO_ANSWER(69),
         /** A Java process responds, but provides no AWA node, or several. Exit code 69. */
         NO_NODE(69),
-        /** Wrong user name or password, missing permission, or an untrusted certificate; a retry does not help. Exit code 77. */
+        /**
+         * Wrong user name or password, missing permission, or an untrusted certificate; a retry does not help. Exit
+         * code 77.
+         */
         NOT_ALLOWED(77);
 
         private final int exitCode;

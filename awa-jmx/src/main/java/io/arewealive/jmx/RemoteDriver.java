@@ -74,7 +74,8 @@ public final class RemoteDriver implements AutoCloseable {
     }
 
     /**
-     * Starts following a leadership. The driver receives the current state as soon as the server responds, and remains stopped until then.
+     * Starts following a leadership. The driver receives the current state as soon as the server responds, and remains
+     * stopped until then.
      *
      * @param server the address and credentials of the server; requested again before each connection
      * @param name the name of the driver, unique on the server

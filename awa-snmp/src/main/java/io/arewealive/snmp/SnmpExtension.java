@@ -43,8 +43,8 @@ public final class SnmpExtension implements NodeExtension {
      * Opens the agent.
      *
      * @throws io.arewealive.config.ConfigException if the settings are invalid
-     * @throws io.arewealive.StartException if SNMP4J is too old, or if the launcher's agent cannot use its port. In an embedded node, the
-     *     agent waits for the port instead
+     * @throws io.arewealive.StartException if SNMP4J is too old, or if the launcher's agent cannot use its port. In an
+     *     embedded node, the agent waits for the port instead
      */
     @Override
     public AutoCloseable open(ExtensionContext context) {

@@ -48,7 +48,9 @@ public record CommandResult(Code code, long number, long lease, String message) 
         LEASE_GONE,
         /** The maximum number of leases has been reached. */
         TOO_MANY_LEASES,
-        /** An earlier attempt may have been applied, but its outcome is no longer known. This attempt was not applied. */
+        /**
+         * An earlier attempt may have been applied, but its outcome is no longer known. This attempt was not applied.
+         */
         FORGOTTEN
     }
 

@@ -1,6 +1,6 @@
 /**
- * The deterministic state machine of a node: no I/O, no clock, no threads. This package contains the result of a command, which its subpackages
- * share.
+ * The deterministic state machine of a node: no I/O, no clock, no threads. This package contains the result of a
+ * command, which its subpackages share.
  */
 @NullMarked
 package io.arewealive.core.consensus;

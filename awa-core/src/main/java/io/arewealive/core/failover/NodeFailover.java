@@ -172,7 +172,10 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         }
     }
 
-    /** Runs an action after all earlier registrations have taken effect, and then evaluates the rules with the current time. */
+    /**
+     * Runs an action after all earlier registrations have taken effect, and then evaluates the rules with the current
+     * time.
+     */
     public synchronized void evaluateAfter(Runnable action) {
         if (started) {
             submit(action);

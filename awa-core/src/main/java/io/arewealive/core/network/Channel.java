@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Sends frames to other nodes. Unreliable: frames can be lost, duplicated or delayed; frames from one node are mostly delivered in order.
- * Sending never blocks. Thread-safe.
+ * Sends frames to other nodes. Unreliable: frames can be lost, duplicated or delayed; frames from one node are mostly
+ * delivered in order. Sending never blocks. Thread-safe.
  */
 public interface Channel extends AutoCloseable {
 

@@ -35,8 +35,9 @@ import org.jgroups.View;
 /**
  * A {@link Channel} over JGroups.
  *
- * <p>Frames have their own format and bypass the reliable protocols of JGroups: they are not retransmitted and not delayed by flow control.
- * Each destination has its own queue, so {@link #send} returns immediately even if another node is slow.
+ * <p>Frames have their own format and bypass the reliable protocols of JGroups: they are not retransmitted and not
+ * delayed by flow control. Each destination has its own queue, so {@link #send} returns immediately even if another
+ * node is slow.
  */
 public final class JGroupsChannel implements Channel {
 
@@ -79,8 +80,8 @@ public final class JGroupsChannel implements Channel {
      * Creates a channel that is not open yet.
      *
      * @throws io.arewealive.StartException if an address in the options is not known on this machine
-     * @throws IllegalArgumentException if a peer is not in the form {@code host:port}, or the application's channel is not a JGroups
-     *     channel
+     * @throws IllegalArgumentException if a peer is not in the form {@code host:port}, or the application's channel is
+     *     not a JGroups channel
      */
     public static JGroupsChannel create(ChannelOptions options, RandomGenerator random, Threads threads) {
         options.hostChannel().ifPresent(channel -> {

@@ -12,9 +12,9 @@ import org.jgroups.jmx.JmxConfigurator;
 import org.jgroups.stack.Protocol;
 
 /**
- * Registers the MBeans of JGroups, one for the channel and one for each protocol, for the diagnosis of network problems. Their names follow
- * the pattern of the AWA MBeans, but in a separate domain, so several nodes in one JVM do not conflict. Not thread-safe; guarded by its
- * owner.
+ * Registers the MBeans of JGroups, one for the channel and one for each protocol, for the diagnosis of network
+ * problems. Their names follow the pattern of the AWA MBeans, but in a separate domain, so several nodes in one JVM do
+ * not conflict. Not thread-safe; guarded by its owner.
  */
 final class ProtocolBeans implements AutoCloseable {
 

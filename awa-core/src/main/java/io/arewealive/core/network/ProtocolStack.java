@@ -108,7 +108,10 @@ public final class ProtocolStack {
         }
     }
 
-    /** Returns the protocols above discovery. Only membership messages are sent reliably, so small windows are sufficient. */
+    /**
+     * Returns the protocols above discovery. Only membership messages are sent reliably, so small windows are
+     * sufficient.
+     */
     static List<Protocol> upperProtocols(ChannelTiming timing, SuspicionProtocol suspicion, CancellableGms membership) {
         MERGE3 merge = new MERGE3();
         merge.setMinInterval(timing.mergeMin().toMillis());

@@ -40,7 +40,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Assembles the active components of a node: leader election, failover packages, service monitoring, actions, checks and workers. */
+/**
+ * Assembles the active components of a node: leader election, failover packages, service monitoring, actions, checks
+ * and workers.
+ */
 final class Controllers {
 
     /** The maximum number of threads for the commands and probes of actions, including probes that hang. */

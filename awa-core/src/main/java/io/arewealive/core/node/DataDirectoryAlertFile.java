@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the alert state of a node in its data directory. A background thread writes the latest state, because a hung disk must not block the
- * alerts that report it. A failed write is retried. Thread-safe.
+ * Keeps the alert state of a node in its data directory. A background thread writes the latest state, because a hung
+ * disk must not block the alerts that report it. A failed write is retried. Thread-safe.
  */
 final class DataDirectoryAlertFile implements AlertFile, AutoCloseable {
 

@@ -85,8 +85,8 @@ final class ServiceDefinitions implements DefinitionSource {
     }
 
     /**
-     * Returns the definitions in the key-value store, which apply to every node. Definitions that this node cannot monitor are skipped and
-     * left to other nodes.
+     * Returns the definitions in the key-value store, which apply to every node. Definitions that this node cannot
+     * monitor are skipped and left to other nodes.
      */
     @Override
     public List<ServiceDefinition> definitions(RecordSnapshot records) {

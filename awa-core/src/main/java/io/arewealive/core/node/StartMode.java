@@ -75,7 +75,10 @@ final class StartMode {
         return known;
     }
 
-    /** Verifies that an empty node is configured to bootstrap or join a cluster. Called before anything is written to the disk. */
+    /**
+     * Verifies that an empty node is configured to bootstrap or join a cluster. Called before anything is written to
+     * the disk.
+     */
     static void requireStartMode(AwaProvider.Plan plan, AwaConfig config, Wording wording) {
         boolean isConfigured = config.start().first()
                 || !config.start().join().isEmpty()

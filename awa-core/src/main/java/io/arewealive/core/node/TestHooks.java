@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Lets the JUnit extension inject faults into one node, which receives this object through {@code AwaBuilder.resource}. Not part of the
- * public API. Thread-safe.
+ * Lets the JUnit extension inject faults into one node, which receives this object through {@code AwaBuilder.resource}.
+ * Not part of the public API. Thread-safe.
  */
 public final class TestHooks {
 
@@ -28,7 +28,10 @@ public final class TestHooks {
         this.isReachable = isReachable;
     }
 
-    /** Stops the state machine and closes the connections, without a graceful leave. The node must still be closed afterwards. */
+    /**
+     * Stops the state machine and closes the connections, without a graceful leave. The node must still be closed
+     * afterwards.
+     */
     public void crash() {
         crash.run();
     }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides which problems are muted, that is, reduced to information. The {@link AlertPolicy} of a code says what can mute it: a maintenance
- * window ({@link #apply}), or a known cause ({@link #causeOf}).
+ * Decides which problems are muted, that is, reduced to information. The {@link AlertPolicy} of a code says what can
+ * mute it: a maintenance window ({@link #apply}), or a known cause ({@link #causeOf}).
  *
  * @param viewer the name of the node that observes the problems
  * @param nodes the names of the nodes in maintenance
@@ -93,7 +93,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
         return isMuted ? asInformation(problem) : apply(problem);
     }
 
-    /** Returns the first cause that explains the failure of a service, machine or check; empty if it should raise an alert. */
+    /**
+     * Returns the first cause that explains the failure of a service, machine or check; empty if it should raise an
+     * alert.
+     */
     public static Optional<String> causeOf(TargetFacts facts, Instant now) {
         return facts.plannedDowntime()
                 .or(facts::acknowledgement)

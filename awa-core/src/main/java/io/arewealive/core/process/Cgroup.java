@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A control group (version 2) for a program and all processes that it starts. No process can leave it, and the kernel can kill all of them
- * at once.
+ * A control group (version 2) for a program and all processes that it starts. No process can leave it, and the kernel
+ * can kill all of them at once.
  */
 record Cgroup(Path directory) {
 
@@ -29,8 +29,8 @@ record Cgroup(Path directory) {
     }
 
     /**
-     * Returns the directory of this process's own control group; empty if it lies outside the part of the hierarchy that this process can
-     * see.
+     * Returns the directory of this process's own control group; empty if it lies outside the part of the hierarchy
+     * that this process can see.
      */
     static Optional<Path> parent() throws IOException {
         Optional<Path> root = Files.readAllLines(MOUNTS, US_ASCII).stream()

@@ -8,8 +8,8 @@ public final class ExitDescriptions {
     private ExitDescriptions() {}
 
     /**
-     * Returns, for example, {@code ended with exit code 3: no licence}, where the text after the colon is the last line of the program's
-     * output.
+     * Returns, for example, {@code ended with exit code 3: no licence}, where the text after the colon is the last line
+     * of the program's output.
      */
     public static String describe(Execution execution) {
         return outcome(execution) + lastLine(execution.err().isBlank() ? execution.out() : execution.err());

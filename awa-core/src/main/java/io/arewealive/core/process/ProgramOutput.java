@@ -55,7 +55,10 @@ final class ProgramOutput {
         boolean unused = ended.await(most.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the output. If it is too long, a line with the number of omitted bytes stands between its first line and its end. */
+    /**
+     * Returns the output. If it is too long, a line with the number of omitted bytes stands between its first line and
+     * its end.
+     */
     synchronized String text() {
         if (total <= MAX_KEPT_BYTES) {
             return last((int) total);

@@ -259,8 +259,8 @@ public final class ProgramRunner implements AutoCloseable {
     }
 
     /**
-     * Kills a program at once, even if this thread is interrupted, because the program must not outlive its caller. Returns the number of
-     * processes that are left.
+     * Kills a program at once, even if this thread is interrupted, because the program must not outlive its caller.
+     * Returns the number of processes that are left.
      */
     private static int killNow(ProcessTree processes) {
         boolean interrupted = Thread.interrupted();

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The output of a program that may leave processes running. Relay processes store the first 4 MiB of each stream in files of this
- * directory.
+ * The output of a program that may leave processes running. Relay processes store the first 4 MiB of each stream in
+ * files of this directory.
  *
  * @param directory a temporary directory
  */

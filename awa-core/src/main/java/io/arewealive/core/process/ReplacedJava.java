@@ -9,8 +9,8 @@ import java.nio.file.Path;
 /**
  * Detects that the Java installation was replaced while this process is running, for example by a security update.
  *
- * <p>Java starts programs through {@code lib/jspawnhelper}, which rejects a process of another version. The launcher avoids that with
- * {@code -Djdk.lang.Process.launchMechanism=FORK} or {@code VFORK}; an embedding application may not.
+ * <p>Java starts programs through {@code lib/jspawnhelper}, which rejects a process of another version. The launcher
+ * avoids that with {@code -Djdk.lang.Process.launchMechanism=FORK} or {@code VFORK}; an embedding application may not.
  */
 final class ReplacedJava {
 
@@ -19,8 +19,8 @@ final class ReplacedJava {
     private ReplacedJava() {}
 
     /**
-     * Returns the reason why no program can be started, and the remedy, as a suffix for a message; empty if the Java installation is
-     * unchanged.
+     * Returns the reason why no program can be started, and the remedy, as a suffix for a message; empty if the Java
+     * installation is unchanged.
      */
     static String explanation() {
         return explanation(Path.of(System.getProperty("java.home")), System.getProperty("java.runtime.version"));

@@ -1,4 +1,7 @@
-/** Runs external programs that the configuration of this node permits, with a time limit that includes all processes they start. */
+/**
+ * Runs external programs that the configuration of this node permits, with a time limit that includes all processes
+ * they start.
+ */
 @NullMarked
 package io.arewealive.core.process;
 

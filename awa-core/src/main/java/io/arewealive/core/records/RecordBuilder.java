@@ -16,7 +16,9 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Writes the fields of a record, in the order of the calls. The counterpart of {@link RecordFields}. Not thread-safe. */
+/**
+ * Writes the fields of a record, in the order of the calls. The counterpart of {@link RecordFields}. Not thread-safe.
+ */
 public final class RecordBuilder {
 
     static final String MAINTENANCE = "rest";

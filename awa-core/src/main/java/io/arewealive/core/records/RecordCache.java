@@ -40,7 +40,8 @@ public final class RecordCache {
      * Replaces the content.
      *
      * @param all all entries below {@code awa/}, read while the store may have changed
-     * @param from the revision of the store before the first entry was read; later changes follow through {@link #changed}
+     * @param from the revision of the store before the first entry was read; later changes follow through
+     *     {@link #changed}
      * @param upTo the revision of the store after the last entry was read
      */
     public void begin(Collection<KvEntry> all, long from, long upTo) {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of a record. The methods throw a {@link RuntimeException} if a required field is missing or a value has another type;
- * {@link RecordFormat} reports such a record as unreadable.
+ * Reads the fields of a record. The methods throw a {@link RuntimeException} if a required field is missing or a value
+ * has another type; {@link RecordFormat} reports such a record as unreadable.
  */
 public final class RecordFields {
 

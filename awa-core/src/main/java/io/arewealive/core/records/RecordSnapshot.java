@@ -75,7 +75,10 @@ public final class RecordSnapshot {
         return isComplete;
     }
 
-    /** Returns all records of a type by name, as an immutable map; the same object as before if none of them has changed. */
+    /**
+     * Returns all records of a type by name, as an immutable map; the same object as before if none of them has
+     * changed.
+     */
     public <T> PersistentMap<StoredRecord<T>> all(RecordType<T> type) {
         return this.<Parsed<T>>once(
                         type,

@@ -56,7 +56,10 @@ public final class ReplicatedRecords {
         history.setLockListener(listener);
     }
 
-    /** Returns the current records; the same object as before if none has changed. Never waits for the network or for a disk. */
+    /**
+     * Returns the current records; the same object as before if none has changed. Never waits for the network or for a
+     * disk.
+     */
     public synchronized RecordSnapshot snapshot() {
         KvView now = store.get();
         // Also reread after a restore. A new store is published before the history is reset, so the cache may have

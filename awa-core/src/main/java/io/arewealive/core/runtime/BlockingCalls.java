@@ -22,7 +22,10 @@ final class BlockingCalls<T> implements AutoCloseable {
     /** A call that has not returned after this time is abandoned, regardless of the database driver's own timeouts. */
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The maximum number of abandoned calls whose threads are still running; while it is reached, no new calls are made. */
+    /**
+     * The maximum number of abandoned calls whose threads are still running; while it is reached, no new calls are
+     * made.
+     */
     private static final int MAX_ABANDONED = 8;
 
     private final ThreadFactory threads;

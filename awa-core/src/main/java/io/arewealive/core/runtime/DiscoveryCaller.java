@@ -88,7 +88,10 @@ public final class DiscoveryCaller implements AutoCloseable {
         }
     }
 
-    /** Deletes the entry of a node that has left, if the database answers quickly. Otherwise the Raft leader deletes it later. */
+    /**
+     * Deletes the entry of a node that has left, if the database answers quickly. Otherwise the Raft leader deletes it
+     * later.
+     */
     public void deregister(NodeId node, Optional<Instant> workedUntil) throws InterruptedException {
         if (!succeedsQuickly(table -> delete(table, node, workedUntil))) {
             LOG.debug("id={} remains in the table awa_discovery", node);

@@ -18,7 +18,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Passes the effects of the state machine to the components that execute them. Called only by the loop; never blocks. */
+/**
+ * Passes the effects of the state machine to the components that execute them. Called only by the loop; never blocks.
+ */
 public final class EffectDispatcher implements Consumer<Effect> {
 
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");

@@ -28,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Writes the log files on the thread {@code awa-log}.
  *
- * <p>All waiting entries are made durable together with a single sync. The queue needs no limit of its own, because the consensus engine
- * stops accepting commands when too many are in progress.
+ * <p>All waiting entries are made durable together with a single sync. The queue needs no limit of its own, because the
+ * consensus engine stops accepting commands when too many are in progress.
  */
 public final class LogWriter implements AutoCloseable {
 
@@ -56,7 +56,10 @@ public final class LogWriter implements AutoCloseable {
         void send(RaftEffect.SendSnapshotChunk wanted, long total, Bytes data);
     }
 
-    /** Stores the identity of this node and of its log. Called on the thread of this writer; changes are durable when a call returns. */
+    /**
+     * Stores the identity of this node and of its log. Called on the thread of this writer; changes are durable when a
+     * call returns.
+     */
     public interface IdentityStore {
         /** Stores that this node belongs to this cluster. */
         void joined(UUID clusterId);

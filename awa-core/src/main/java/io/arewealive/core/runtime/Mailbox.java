@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * The queue of inputs for the loop, in order of arrival.
  *
- * <p>External inputs (frames and calls) are rejected when the queue is full. Results of work that the loop itself has requested are always
- * accepted, because there are never more of them than requests. Thread-safe.
+ * <p>External inputs (frames and calls) are rejected when the queue is full. Results of work that the loop itself has
+ * requested are always accepted, because there are never more of them than requests. Thread-safe.
  */
 public final class Mailbox {
 

@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the state machine of the node on the thread {@code awa-loop}: takes inputs from the mailbox, steps the machine, executes its
- * effects, and sleeps until the next input or the machine's next deadline. Measures its own delay and passes it to the machine.
+ * Runs the state machine of the node on the thread {@code awa-loop}: takes inputs from the mailbox, steps the machine,
+ * executes its effects, and sleeps until the next input or the machine's next deadline. Measures its own delay and
+ * passes it to the machine.
  */
 public final class NodeLoop implements AutoCloseable {
 

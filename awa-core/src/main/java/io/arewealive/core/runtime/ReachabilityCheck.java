@@ -65,8 +65,8 @@ public final class ReachabilityCheck implements AutoCloseable {
     }
 
     /**
-     * Checks a node in the background. If too many checks are pending, this one is dropped, and the timeout of the failure detector
-     * decides.
+     * Checks a node in the background. If too many checks are pending, this one is dropped, and the timeout of the
+     * failure detector decides.
      */
     public void check(Effect.Dial dial) {
         workers.execute(() -> {

@@ -5,7 +5,10 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.Severity;
 import java.util.Map;
 
-/** Recognizes the intermediate steps of a join or a handover. They are logged at debug level, because another event reports the result. Not thread-safe. */
+/**
+ * Recognizes the intermediate steps of a join or a handover. They are logged at debug level, because another event
+ * reports the result. Not thread-safe.
+ */
 final class RoutineEvents {
     private String lastVoters = "";
 

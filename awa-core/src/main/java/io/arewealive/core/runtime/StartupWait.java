@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Lets the first calls of an application wait, within their timeouts, until its node has joined the cluster. Later, calls without a quorum fail
- * at once. Thread-safe.
+ * Lets the first calls of an application wait, within their timeouts, until its node has joined the cluster. Later,
+ * calls without a quorum fail at once. Thread-safe.
  */
 public final class StartupWait {
 

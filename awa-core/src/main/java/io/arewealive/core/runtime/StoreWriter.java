@@ -213,8 +213,8 @@ public final class StoreWriter implements AutoCloseable {
     }
 
     /**
-     * Closes the database after the current operation, and waits for that for a limited time. The current operation is never interrupted,
-     * because a half-opened database would stay open. Idempotent.
+     * Closes the database after the current operation, and waits for that for a limited time. The current operation is
+     * never interrupted, because a half-opened database would stay open. Idempotent.
      */
     @Override
     public void close() {

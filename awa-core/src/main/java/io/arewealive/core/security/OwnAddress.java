@@ -80,8 +80,8 @@ public record OwnAddress(String text, String why) {
     }
 
     /**
-     * Returns all addresses of this machine that other machines may reach: IPv4 first, and otherwise in the order of the network
-     * interfaces. On each interface, the host's own address comes before virtual IP addresses.
+     * Returns all addresses of this machine that other machines may reach: IPv4 first, and otherwise in the order of
+     * the network interfaces. On each interface, the host's own address comes before virtual IP addresses.
      */
     public static List<String> all() {
         try {

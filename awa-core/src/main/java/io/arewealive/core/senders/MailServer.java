@@ -30,7 +30,10 @@ record MailServer(Session session, String user, String password, Duration timeou
     private static final int SUBMISSION_PORT = 587;
     private static final int SUBMISSIONS_PORT = 465;
 
-    /** Reads the settings {@code url}, {@code user}, {@code password}, {@code starttls}, {@code trust} and {@code timeout}. */
+    /**
+     * Reads the settings {@code url}, {@code user}, {@code password}, {@code starttls}, {@code trust} and
+     * {@code timeout}.
+     */
     static MailServer of(PartSettings settings, InstantSource clock) {
         var url = URI.create(settings.require("url"));
         boolean isTls = "smtps".equals(url.getScheme());

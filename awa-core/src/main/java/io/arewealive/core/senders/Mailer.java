@@ -93,7 +93,10 @@ public final class Mailer {
         return failure instanceof MailConnectException;
     }
 
-    /** Returns true if the server has read the body and rejected it permanently. A refused login, sender or recipient does not count. */
+    /**
+     * Returns true if the server has read the body and rejected it permanently. A refused login, sender or recipient
+     * does not count.
+     */
     public static boolean isContentRejected(MessagingException failure) {
         return chain(failure)
                 .anyMatch(each -> each instanceof SMTPSendFailedException reply

@@ -9,14 +9,20 @@ import java.net.UnknownHostException;
 import java.util.Objects;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
-/** A connection to a mail server. It uses a greeting that strict relays accept, and ignores failures while it disconnects. */
+/**
+ * A connection to a mail server. It uses a greeting that strict relays accept, and ignores failures while it
+ * disconnects.
+ */
 final class SmtpConnection extends SMTPTransport {
 
     SmtpConnection(Session session) {
         super(session, new URLName("smtp", null, -1, null, null, null));
     }
 
-    /** Returns the name for the greeting. RFC 5321 requires a fully qualified name or an address literal, and containers often have a short name. */
+    /**
+     * Returns the name for the greeting. RFC 5321 requires a fully qualified name or an address literal, and containers
+     * often have a short name.
+     */
     @Override
     public synchronized String getLocalHost() {
         String name = Objects.requireNonNullElse(super.getLocalHost(), "localhost");

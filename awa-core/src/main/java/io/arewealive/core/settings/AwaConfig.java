@@ -182,7 +182,10 @@ public record AwaConfig(
         return texts.settings();
     }
 
-    /** Returns whether a management interface is enabled. An interface is enabled unless its setting {@code enabled} is false. */
+    /**
+     * Returns whether a management interface is enabled. An interface is enabled unless its setting {@code enabled} is
+     * false.
+     */
     public boolean isEnabled(NodeExtension extension) {
         return !setting("awa." + extension.name() + ".enabled").orElse("").equals("false");
     }
@@ -221,7 +224,10 @@ public record AwaConfig(
                 warnings);
     }
 
-    /** Returns the value of a setting, including defaults, with secrets in clear text; empty if it is not set and has no default. */
+    /**
+     * Returns the value of a setting, including defaults, with secrets in clear text; empty if it is not set and has no
+     * default.
+     */
     public Optional<String> setting(String key) {
         return texts.find(key);
     }

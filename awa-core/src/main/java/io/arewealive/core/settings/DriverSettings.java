@@ -89,7 +89,10 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
         return names;
     }
 
-    /** Returns whether this hook needs a shell that this system lacks. Such a hook is not registered, so that it cannot win an election. */
+    /**
+     * Returns whether this hook needs a shell that this system lacks. Such a hook is not registered, so that it cannot
+     * win an election.
+     */
     public boolean isUnavailable() {
         return OperatingSystem.isWindows() && require("kind").equals("script");
     }

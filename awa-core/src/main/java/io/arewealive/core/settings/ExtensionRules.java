@@ -39,7 +39,9 @@ public record ExtensionRules(AwaConfig config) implements Extensions.Settings {
         }
     }
 
-    /** Validates the settings of all enabled interfaces. Settings that already have a problem are not reported again. */
+    /**
+     * Validates the settings of all enabled interfaces. Settings that already have a problem are not reported again.
+     */
     void check(ConfigProblems problems) {
         Set<String> known = problems.errors().stream().map(ConfigProblem::key).collect(Collectors.toSet());
         Set<String> present = new HashSet<>();

@@ -10,7 +10,10 @@ import io.arewealive.core.settings.types.Origins;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Validates the settings of the JMX port: access needs a password, and passwords are not sent over a network unencrypted. */
+/**
+ * Validates the settings of the JMX port: access needs a password, and passwords are not sent over a network
+ * unencrypted.
+ */
 final class JmxRules {
 
     private static final String USERS = "awa.jmx.users.";

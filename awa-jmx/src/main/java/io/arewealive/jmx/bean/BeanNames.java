@@ -4,8 +4,8 @@ import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
 /**
- * Creates the names of the MBeans of one instance: {@code io.arewealive:type=T,cluster=C,node=N}. Values are quoted only if the syntax
- * requires it.
+ * Creates the names of the MBeans of one instance: {@code io.arewealive:type=T,cluster=C,node=N}. Values are quoted
+ * only if the syntax requires it.
  *
  * @param cluster the name of the cluster
  * @param node the name of the reporting node

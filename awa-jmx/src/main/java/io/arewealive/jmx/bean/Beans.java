@@ -145,7 +145,9 @@ public final class Beans implements AutoCloseable {
         nodeBeans.update(names);
     }
 
-    /** Unregisters all MBeans if the name of the cluster or node has changed, because both are part of every MBean name. */
+    /**
+     * Unregisters all MBeans if the name of the cluster or node has changed, because both are part of every MBean name.
+     */
     private void updateNames() {
         var current = currentNames();
         if (!current.equals(names)) {

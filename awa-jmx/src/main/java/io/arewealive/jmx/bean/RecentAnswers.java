@@ -16,7 +16,10 @@ final class RecentAnswers<T> {
 
     private final Map<String, CompletableFuture<T>> answers = new LinkedHashMap<>();
 
-    /** Executes a call, or returns the response of an earlier call with the same id. Calls without an id are always executed. */
+    /**
+     * Executes a call, or returns the response of an earlier call with the same id. Calls without an id are always
+     * executed.
+     */
     T callOnce(String id, Supplier<T> call) {
         if (id.isEmpty() || id.equals(ConsoleDefaults.JCONSOLE_TEXT)) {
             return call.get();

@@ -10,7 +10,10 @@ import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Summary;
 
-/** The cluster status as open data: the attributes of the Cluster MBean, and the result of its operation {@code askStatus}. */
+/**
+ * The cluster status as open data: the attributes of the Cluster MBean, and the result of its operation
+ * {@code askStatus}.
+ */
 public final class ClusterStatusShape {
 
     /** The composite type. */

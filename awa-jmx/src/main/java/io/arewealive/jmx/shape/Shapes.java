@@ -17,7 +17,10 @@ import io.arewealive.status.Problem;
 /** The composite types of API records that appear in several places. */
 public final class Shapes {
 
-    /** The status of a node as observed by one node: the rows of {@code Nodes}, and the attributes of a node's own MBean. */
+    /**
+     * The status of a node as observed by one node: the rows of {@code Nodes}, and the attributes of a node's own
+     * MBean.
+     */
     public static final Shape<NodeStatus> NODE_STATUS = Shape.of(NodeStatus.COLUMNS);
 
     /** A problem and its remedy. */

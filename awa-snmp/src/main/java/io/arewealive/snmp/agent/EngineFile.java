@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
 import org.snmp4j.smi.OctetString;
 
 /**
- * Stores the id and the boot counter of the SNMP engine as text. SNMP managers reject an engine whose boot counter does not increase. The
- * counter is at least the number of minutes since 2020, so that it increases even if the file is lost or cannot be written.
+ * Stores the id and the boot counter of the SNMP engine as text. SNMP managers reject an engine whose boot counter does
+ * not increase. The counter is at least the number of minutes since 2020, so that it increases even if the file is lost
+ * or cannot be written.
  */
 public final class EngineFile {
 

@@ -129,8 +129,8 @@ final class Socket extends UdpTransportMapping {
     }
 
     /**
-     * Sends from the channel that received the last message. A request is answered on the thread that has just received it, so the response
-     * leaves from the address at which the request arrived.
+     * Sends from the channel that received the last message. A request is answered on the thread that has just received
+     * it, so the response leaves from the address at which the request arrived.
      */
     @Override
     public void sendMessage(
@@ -224,8 +224,8 @@ final class Socket extends UdpTransportMapping {
     }
 
     /**
-     * Counts a failure, and returns whether to log it. Only the 1st, 2nd, 4th, 8th, … failure is logged, so that a peer cannot fill the
-     * log.
+     * Counts a failure, and returns whether to log it. Only the 1st, 2nd, 4th, 8th, … failure is logged, so that a peer
+     * cannot fill the log.
      */
     private boolean shouldLogFailure() {
         failureCount++;

@@ -17,7 +17,10 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.TimeTicks;
 import org.snmp4j.smi.Variable;
 
-/** The objects that every SNMP agent has: the groups {@code system} and {@code snmp} (RFC 3418) and {@code snmpEngine} (RFC 3411). */
+/**
+ * The objects that every SNMP agent has: the groups {@code system} and {@code snmp} (RFC 3418) and {@code snmpEngine}
+ * (RFC 3411).
+ */
 final class StandardObjects {
 
     private static final Syntax<Variable> AS_IS = new Syntax<>("", UnaryOperator.identity());

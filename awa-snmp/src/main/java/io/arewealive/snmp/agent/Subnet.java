@@ -14,8 +14,8 @@ public record Subnet(InetAddress address, int bits) {
     private static final int BYTE = 8;
 
     /**
-     * Parses {@code 10.1.2.3}, {@code 10.0.0.0/8}, {@code ::1} or {@code fd00::/8}. Host names are rejected, because they would have to be
-     * resolved.
+     * Parses {@code 10.1.2.3}, {@code 10.0.0.0/8}, {@code ::1} or {@code fd00::/8}. Host names are rejected, because
+     * they would have to be resolved.
      *
      * @throws IllegalArgumentException if the text is invalid; the message states the rule
      */

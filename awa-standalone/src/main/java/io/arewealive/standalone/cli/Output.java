@@ -46,7 +46,10 @@ public final class Output extends PrintStream {
         print("\n");
     }
 
-    /** Returns why the output is incomplete; empty if it is complete, or if the reader closed the pipe, as {@code head} does. */
+    /**
+     * Returns why the output is incomplete; empty if it is complete, or if the reader closed the pipe, as {@code head}
+     * does.
+     */
     public Optional<String> failure() {
         flush();
         return Optional.ofNullable(written.failure)

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the data directory by the same rules as the server. It reads nothing else from the configuration files, since a user with read-only
- * access cannot read all of them.
+ * Finds the data directory by the same rules as the server. It reads nothing else from the configuration files, since a
+ * user with read-only access cannot read all of them.
  */
 public final class DataDirectoryFinder {
 

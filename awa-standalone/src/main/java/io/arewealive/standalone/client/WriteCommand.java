@@ -10,7 +10,9 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 
-/** Base of the commands that change the replicated state; a command repeated with the same id is executed at most once. */
+/**
+ * Base of the commands that change the replicated state; a command repeated with the same id is executed at most once.
+ */
 public abstract class WriteCommand extends ServerCommand {
 
     @Mixin

@@ -84,7 +84,10 @@ public record ClustdFile(Path path) {
         }
     }
 
-    /** Returns the text as written, regardless of its YAML type: {@code 010} is not converted to 8, nor {@code yes} to true. */
+    /**
+     * Returns the text as written, regardless of its YAML type: {@code 010} is not converted to 8, nor {@code yes} to
+     * true.
+     */
     private String text(String name, Node value) {
         if (value instanceof ScalarNode scalar) {
             return scalar.getValue();

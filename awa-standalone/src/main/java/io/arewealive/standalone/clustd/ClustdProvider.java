@@ -7,7 +7,10 @@ import io.arewealive.failover.DriverProvider;
 import io.arewealive.part.PartSettings;
 import java.nio.file.Path;
 
-/** Creates drivers that run the script in a {@code config.yml} of clustd's shell driver; the setting {@code file} is its path. */
+/**
+ * Creates drivers that run the script in a {@code config.yml} of clustd's shell driver; the setting {@code file} is its
+ * path.
+ */
 public final class ClustdProvider implements DriverProvider {
 
     @Override

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the JMX port of a standalone server, if one is configured. It exposes the MBean server in which {@code awa-jmx} registers its
- * beans.
+ * Opens the JMX port of a standalone server, if one is configured. It exposes the MBean server in which {@code awa-jmx}
+ * registers its beans.
  */
 public final class JmxPortExtension implements NodeExtension {
 

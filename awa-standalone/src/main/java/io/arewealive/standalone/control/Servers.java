@@ -10,8 +10,8 @@ import java.util.List;
 public interface Servers {
 
     /**
-     * Returns the data directories of the servers on this machine that are visible to this user, and the standard directory of packaged
-     * installations, if it exists.
+     * Returns the data directories of the servers on this machine that are visible to this user, and the standard
+     * directory of packaged installations, if it exists.
      */
     List<Path> here();
 

@@ -51,7 +51,9 @@ final class ServerProcess {
         return process != null && process.isAlive();
     }
 
-    /** Writes the settings of this server to a file that only its owner can read. Must be called before the first start. */
+    /**
+     * Writes the settings of this server to a file that only its owner can read. Must be called before the first start.
+     */
     void settings(Map<String, String> wanted) throws IOException {
         Path file = directory.resolve("awa.properties");
         var text = new StringBuilder();

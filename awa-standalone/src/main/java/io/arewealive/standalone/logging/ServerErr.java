@@ -5,8 +5,8 @@ import io.arewealive.core.base.thread.Threads;
 import java.io.PrintStream;
 
 /**
- * The standard error stream of a server. A single thread writes log lines and messages in order, so only that thread blocks if the output
- * is not consumed, for example after Ctrl-S or if a log collector hangs.
+ * The standard error stream of a server. A single thread writes log lines and messages in order, so only that thread
+ * blocks if the output is not consumed, for example after Ctrl-S or if a log collector hangs.
  */
 public final class ServerErr implements AutoCloseable {
 

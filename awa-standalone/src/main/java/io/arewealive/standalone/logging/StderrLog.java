@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Configures Logback in code, because parsing XML would take as long as the rest of the startup. It logs AWA's own messages, and the
- * warnings of libraries. A file given by {@code -Dlogback.configurationFile} replaces this configuration.
+ * Configures Logback in code, because parsing XML would take as long as the rest of the startup. It logs AWA's own
+ * messages, and the warnings of libraries. A file given by {@code -Dlogback.configurationFile} replaces this
+ * configuration.
  */
 public final class StderrLog extends ContextAwareBase implements Configurator {
 

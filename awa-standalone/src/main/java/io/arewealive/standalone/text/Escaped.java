@@ -4,8 +4,8 @@ import io.arewealive.kv.KvValue;
 import java.util.Locale;
 
 /**
- * Escapes values for output on a terminal: control characters, characters that change the text direction, and binary data appear as {@code
- * \x1b} or {@code \u202e}. Only for people; programs receive the original bytes.
+ * Escapes values for output on a terminal: control characters, characters that change the text direction, and binary
+ * data appear as {@code \x1b} or {@code \u202e}. Only for people; programs receive the original bytes.
  */
 public final class Escaped {
 

@@ -32,7 +32,10 @@ public final class JsonText {
         return write(object, Map.of());
     }
 
-    /** Returns an object with all columns. Unknown values are {@code null}, and so is a nested object without any known value. */
+    /**
+     * Returns an object with all columns. Unknown values are {@code null}, and so is a nested object without any known
+     * value.
+     */
     public static <T> JsonObject object(Columns<T> columns, T of) {
         return Json.createObjectBuilder(Documents.of(columns, of)).build();
     }

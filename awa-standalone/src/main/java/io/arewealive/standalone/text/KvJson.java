@@ -16,7 +16,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats data of the key-value store as JSON. A value is in {@code value} if it is text, or else base64-encoded in {@code bytes}. */
+/**
+ * Formats data of the key-value store as JSON. A value is in {@code value} if it is text, or else base64-encoded in
+ * {@code bytes}.
+ */
 public final class KvJson {
 
     private KvJson() {}

@@ -51,8 +51,8 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
     /**
      * Returns the objects for the nodes in this status.
      *
-     * @param hosts the agents to query; if empty, three nodes are selected: online nodes first, and nodes that were never seen only if
-     *     there are no others
+     * @param hosts the agents to query; if empty, three nodes are selected: online nodes first, and nodes that were
+     *     never seen only if there are no others
      */
     public static NagiosObjects of(ClusterStatus status, List<String> hosts) {
         List<String> asked = hosts.isEmpty() ? defaultAgents(status.nodes()) : hosts;
@@ -209,7 +209,10 @@ public record NagiosObjects(String cluster, List<NodeStatus> nodes, List<ObjectC
         return nodes.stream().map(NodeStatus::name).collect(Collectors.joining(","));
     }
 
-    /** Returns the name of the check command. It is different for each cluster, since a monitoring system may monitor several. */
+    /**
+     * Returns the name of the check command. It is different for each cluster, since a monitoring system may monitor
+     * several.
+     */
     String command() {
         return clusterHost();
     }

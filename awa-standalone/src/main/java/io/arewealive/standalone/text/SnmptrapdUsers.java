@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Creates the user definitions with which Net-SNMP's snmptrapd accepts SNMPv3 notifications. The passwords are placeholders that the
- * operator replaces.
+ * Creates the user definitions with which Net-SNMP's snmptrapd accepts SNMPv3 notifications. The passwords are
+ * placeholders that the operator replaces.
  */
 public final class SnmptrapdUsers {
 

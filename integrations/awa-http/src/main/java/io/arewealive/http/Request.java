@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param method the method, such as {@code GET}
  * @param path the decoded path below the place where the handler is mounted, such as {@code /ready}
  * @param query the query without the question mark; empty if there is none
- * @param headers the first value of each header. Only {@code If-None-Match} is used; without it, the page is sent again at each update
+ * @param headers the first value of each header. Only {@code If-None-Match} is used; without it, the page is sent again
+ *     at each update
  */
 public record Request(String method, String path, String query, Map<String, String> headers) {
 
@@ -35,7 +36,10 @@ public record Request(String method, String path, String query, Map<String, Stri
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    /** Returns whether this is a health check, whose response contains no data of the cluster. A web server may permit these to anyone. */
+    /**
+     * Returns whether this is a health check, whose response contains no data of the cluster. A web server may permit
+     * these to anyone.
+     */
     public boolean isProbe() {
         return Probes.isProbe(path);
     }

@@ -19,8 +19,8 @@ import io.arewealive.Awa;
 public interface StatusHandler {
 
     /**
-     * Returns a handler for this node. Reuse the handler, because it caches the cluster's history. It has no threads and need not be
-     * closed.
+     * Returns a handler for this node. Reuse the handler, because it caches the cluster's history. It has no threads
+     * and need not be closed.
      */
     static StatusHandler of(Awa awa) {
         return new Endpoints(awa);

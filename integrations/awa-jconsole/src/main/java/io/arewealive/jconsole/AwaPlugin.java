@@ -8,7 +8,10 @@ import javax.swing.SwingUtilities;
 import javax.swing.SwingWorker;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the tab "AWA" to each JConsole connection. To load the plugin, run {@code jconsole -pluginpath awa-jconsole.jar}. */
+/**
+ * Adds the tab "AWA" to each JConsole connection. To load the plugin, run
+ * {@code jconsole -pluginpath awa-jconsole.jar}.
+ */
 public final class AwaPlugin extends JConsolePlugin {
 
     private Map<String, JPanel> tabs = Map.of();

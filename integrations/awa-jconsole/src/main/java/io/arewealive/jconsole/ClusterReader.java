@@ -10,7 +10,10 @@ import javax.management.ObjectName;
 import javax.management.openmbean.CompositeData;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the MBeans of a node, using only calls that a read-only login may make. The calls block, so keep them off the event thread. */
+/**
+ * Reads the MBeans of a node, using only calls that a read-only login may make. The calls block, so keep them off the
+ * event thread.
+ */
 final class ClusterReader {
 
     private static final String CLUSTER_BEANS = "io.arewealive:type=Cluster,cluster=*,node=*";

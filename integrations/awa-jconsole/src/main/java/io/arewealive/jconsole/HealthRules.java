@@ -5,9 +5,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Derives the health from the attributes of the {@code Cluster} MBean, by the same rules as {@code io.arewealive.status.Health}.
+ * Derives the health from the attributes of the {@code Cluster} MBean, by the same rules as
+ * {@code io.arewealive.status.Health}.
  *
- * <p>The tab cannot use the {@code Health} MBean, because only one of the nodes of a cluster in a JVM provides that MBean.
+ * <p>The tab cannot use the {@code Health} MBean, because only one of the nodes of a cluster in a JVM provides that
+ * MBean.
  */
 final class HealthRules {
 

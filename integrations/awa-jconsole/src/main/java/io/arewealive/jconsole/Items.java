@@ -12,7 +12,8 @@ import javax.management.openmbean.CompositeData;
 /**
  * Gives typed access to the attributes of an MBean, or to the items of a row.
  *
- * <p>The accessors throw an {@link IllegalArgumentException} for a missing value, because a default could make a cluster look healthy.
+ * <p>The accessors throw an {@link IllegalArgumentException} for a missing value, because a default could make a
+ * cluster look healthy.
  */
 final class Items {
 

@@ -12,8 +12,8 @@ import javax.management.remote.JMXServiceURL;
 /**
  * Connects JConsole to the local node that {@code awa jconsole} has selected.
  *
- * <p>JConsole accepts a password only in its dialog, and other users can read a command line. The command therefore passes {@link #URL} to
- * JConsole, and puts the real address and the login into environment variables.
+ * <p>JConsole accepts a password only in its dialog, and other users can read a command line. The command therefore
+ * passes {@link #URL} to JConsole, and puts the real address and the login into environment variables.
  */
 public final class LocalConnectorProvider implements JMXConnectorProvider {
 
@@ -42,7 +42,10 @@ public final class LocalConnectorProvider implements JMXConnectorProvider {
         this.variables = variables;
     }
 
-    /** Returns a connector that is already connected, so that JConsole does not demand TLS for this connection within the host. */
+    /**
+     * Returns a connector that is already connected, so that JConsole does not demand TLS for this connection within
+     * the host.
+     */
     @Override
     @SuppressWarnings("BanJNDI") // the address comes from the user's own launcher
     public JMXConnector newJMXConnector(JMXServiceURL address, Map<String, ?> environment) throws IOException {

@@ -39,7 +39,9 @@ final class NodeSelector {
         });
     }
 
-    /** Updates the choices without notifying the listener. The selected node remains a choice even after it has stopped. */
+    /**
+     * Updates the choices without notifying the listener. The selected node remains a choice even after it has stopped.
+     */
     void show(List<NodeName> nodes, @Nullable NodeName selected) {
         List<NodeName> all = new ArrayList<>(nodes);
         if (selected != null && !all.contains(selected)) {

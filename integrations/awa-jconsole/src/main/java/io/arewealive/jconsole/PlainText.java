@@ -6,7 +6,10 @@ import javax.swing.JLabel;
 import javax.swing.JTextArea;
 import javax.swing.text.DefaultCaret;
 
-/** Creates components that show text literally. By default, Swing renders text that begins with {@code <html>}, and loads its images. */
+/**
+ * Creates components that show text literally. By default, Swing renders text that begins with {@code <html>}, and
+ * loads its images.
+ */
 final class PlainText {
 
     private PlainText() {}

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest reading, together with the last known status and its age.
  *
- * <p>The age is measured on the local monotonic clock, from the first reading of a status. A wrong clock on the node therefore has no effect,
- * and a node that keeps returning the same status becomes stale.
+ * <p>The age is measured on the local monotonic clock, from the first reading of a status. A wrong clock on the node
+ * therefore has no effect, and a node that keeps returning the same status becomes stale.
  *
  * @param view the last known status of the selected node; null if there is none yet
  * @param receivedNanos when that status was first read

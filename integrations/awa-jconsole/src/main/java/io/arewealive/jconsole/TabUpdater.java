@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the selected node every two seconds, and updates the tab. Use this class on the event thread only.
  *
- * <p>JConsole's own updates stop while the monitored JVM hangs, which would leave the last verdict on the screen. This class therefore has its
- * own timer, which never waits for a read. A JMX call cannot be aborted, so each connection has at most one read in progress.
+ * <p>JConsole's own updates stop while the monitored JVM hangs, which would leave the last verdict on the screen. This
+ * class therefore has its own timer, which never waits for a read. A JMX call cannot be aborted, so each connection has
+ * at most one read in progress.
  */
 final class TabUpdater {
 
@@ -88,7 +89,10 @@ final class TabUpdater {
         tab.show(state, System.nanoTime());
     }
 
-    /** One read on a background thread. Its result is dropped if the read was abandoned, or if the user has selected another node. */
+    /**
+     * One read on a background thread. Its result is dropped if the read was abandoned, or if the user has selected
+     * another node.
+     */
     private final class Read extends SwingWorker<Reading, Void> {
 
         private final @Nullable NodeName node;

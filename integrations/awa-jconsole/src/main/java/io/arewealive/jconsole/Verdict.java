@@ -1,6 +1,9 @@
 package io.arewealive.jconsole;
 
-/** The word at the top of the tab. The first three constants are the health of a cluster, in ascending order of severity. */
+/**
+ * The word at the top of the tab. The first three constants are the health of a cluster, in ascending order of
+ * severity.
+ */
 enum Verdict {
     OK,
     WARNING,

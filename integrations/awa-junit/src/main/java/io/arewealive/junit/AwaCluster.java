@@ -88,8 +88,8 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
     }
 
     /**
-     * Adds a customizer for each node's builder, which is applied every time the node starts. The customizer must not change the node name,
-     * the data directory, the clock or the way the nodes discover each other.
+     * Adds a customizer for each node's builder, which is applied every time the node starts. The customizer must not
+     * change the node name, the data directory, the clock or the way the nodes discover each other.
      *
      * @param change receives the name of the node and its builder
      */
@@ -100,7 +100,8 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
     }
 
     /**
-     * Adds the application's startup code. The code runs for each node once the cluster has formed, and again after each {@link #restart}.
+     * Adds the application's startup code. The code runs for each node once the cluster has formed, and again after
+     * each {@link #restart}.
      *
      * @param action receives the name of the node and the node
      */
@@ -145,8 +146,9 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
     }
 
     /**
-     * Crashes a node. The node announces nothing and releases nothing, so its leaderships and locks remain until their leases expire, and a
-     * job run in progress has an unknown outcome. Its leader tasks and jobs are interrupted, because threads cannot be killed.
+     * Crashes a node. The node announces nothing and releases nothing, so its leaderships and locks remain until their
+     * leases expire, and a job run in progress has an unknown outcome. Its leader tasks and jobs are interrupted,
+     * because threads cannot be killed.
      */
     public void kill(String name) {
         cluster().kill(name, node(name));
@@ -158,7 +160,8 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
     }
 
     /**
-     * Starts a killed or stopped node again with its data, and returns the new {@code Awa}. A partition still applies to it.
+     * Starts a killed or stopped node again with its data, and returns the new {@code Awa}. A partition still applies
+     * to it.
      *
      * @throws IllegalStateException if the node is running
      */
@@ -172,8 +175,9 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
     }
 
     /**
-     * Creates a network partition between these nodes and all other nodes, replacing any earlier partition. Messages between the two sides
-     * are dropped silently, and connections stay open. Databases and tie-breakers remain reachable.
+     * Creates a network partition between these nodes and all other nodes, replacing any earlier partition. Messages
+     * between the two sides are dropped silently, and connections stay open. Databases and tie-breakers remain
+     * reachable.
      *
      * @param side at least one node, and not all
      */
@@ -192,17 +196,21 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
         cluster().separate(Set.of());
     }
 
-    /** Returns the wall clock of all nodes in UTC, for the application under test. It runs in real time between its jumps. */
+    /**
+     * Returns the wall clock of all nodes in UTC, for the application under test. It runs in real time between its
+     * jumps.
+     */
     public Clock clock() {
         return clock.withZone(ZoneOffset.UTC);
     }
 
     /**
-     * Advances the wall clock of all nodes. Jobs that become due start at once, but this method does not wait for them. As after downtime,
-     * a job catches up on all the runs that it missed during the jump with a single run.
+     * Advances the wall clock of all nodes. Jobs that become due start at once, but this method does not wait for them.
+     * As after downtime, a job catches up on all the runs that it missed during the jump with a single run.
      *
-     * <p>If there is a quorum, the locks and leaderships of a killed node expire once the clock has passed the time of the kill plus their
-     * full duration. All other leases, failure detection and timeouts continue in real time, so running nodes lose no locks or leaderships.
+     * <p>If there is a quorum, the locks and leaderships of a killed node expire once the clock has passed the time of
+     * the kill plus their full duration. All other leases, failure detection and timeouts continue in real time, so
+     * running nodes lose no locks or leaderships.
      *
      * @throws IllegalArgumentException if the time is negative
      */

@@ -30,8 +30,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 public record AwaLockProvider(Failover failover) implements ExtensibleLockProvider {
 
     /**
-     * Returns a provider that throws ShedLock's {@code LockException} if the cluster cannot decide, as ShedLock's JDBC provider does when its
-     * database is down. An empty result then always means that the lock was held elsewhere.
+     * Returns a provider that throws ShedLock's {@code LockException} if the cluster cannot decide, as ShedLock's JDBC
+     * provider does when its database is down. An empty result then always means that the lock was held elsewhere.
      *
      * @param failover the result of {@code awa.failover()}
      */

@@ -12,8 +12,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
 /**
- * Records how the starter's conditions were evaluated during a Spring AOT build, in the bean definition of {@link AotStartup}. Spring calls this
- * class after it has registered the starter's beans. Without AOT, it registers nothing.
+ * Records how the starter's conditions were evaluated during a Spring AOT build, in the bean definition of
+ * {@link AotStartup}. Spring calls this class after it has registered the starter's beans. Without AOT, it registers
+ * nothing.
  */
 final class AotRecorder implements ImportBeanDefinitionRegistrar {
 

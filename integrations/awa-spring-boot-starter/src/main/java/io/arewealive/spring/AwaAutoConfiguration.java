@@ -17,8 +17,8 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Auto-configuration for AWA. Starts a node from the {@code awa.*} properties, unless the application defines its own {@link Awa} bean, and
- * enables {@link ClusterScheduled}, {@link WhileLeader} and {@link LeaderOnly}.
+ * Auto-configuration for AWA. Starts a node from the {@code awa.*} properties, unless the application defines its own
+ * {@link Awa} bean, and enables {@link ClusterScheduled}, {@link WhileLeader} and {@link LeaderOnly}.
  *
  * <p>With {@code awa.enabled=false}, no node starts and annotated methods do not run.
  */

@@ -18,8 +18,8 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Reads the settings of the node from Spring's property sources. Spring's binder cannot do this: it would turn
- * {@code AWA_SECURITY_KEYSTORE_PASSWORD} into {@code awa.security.keystore.password}, and every other {@code AWA_*} variable into an
- * unknown setting.
+ * {@code AWA_SECURITY_KEYSTORE_PASSWORD} into {@code awa.security.keystore.password}, and every other {@code AWA_*}
+ * variable into an unknown setting.
  */
 final class AwaProperties {
 

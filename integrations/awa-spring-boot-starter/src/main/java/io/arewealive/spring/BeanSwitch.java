@@ -2,7 +2,9 @@ package io.arewealive.spring;
 
 import org.springframework.core.env.Environment;
 
-/** The properties that decide which of the starter's beans exist. Spring AOT evaluates these conditions at build time. */
+/**
+ * The properties that decide which of the starter's beans exist. Spring AOT evaluates these conditions at build time.
+ */
 enum BeanSwitch {
     NODE(IfEnabled.PROPERTY),
     STATUS_PAGE(HttpConfiguration.PATH),

@@ -39,21 +39,30 @@ public @interface ClusterScheduled {
     /** The name of the job, unique in the application. */
     String name();
 
-    /** A cron expression: five fields as in a crontab, or six with seconds first. {@code -} disables the job on this instance. */
+    /**
+     * A cron expression: five fields as in a crontab, or six with seconds first. {@code -} disables the job on this
+     * instance.
+     */
     String cron() default "";
 
-    /** The interval between scheduled runs. Intervals count from 1970-01-01T00:00:00Z, so an hourly job runs at each full hour in UTC. */
+    /**
+     * The interval between scheduled runs. Intervals count from 1970-01-01T00:00:00Z, so an hourly job runs at each
+     * full hour in UTC.
+     */
     String fixedRate() default "";
 
     /** The delay between the completion of one run and the start of the next. */
     String fixedDelay() default "";
 
-    /** The time zone of the cron expression. The default is UTC on every host, so that all instances compute the same times. */
+    /**
+     * The time zone of the cron expression. The default is UTC on every host, so that all instances compute the same
+     * times.
+     */
     String zone() default "";
 
     /**
-     * The job lease: the longest outage that a run is sure to survive. The default is the job's interval, but at least 3 s and at most 30
-     * s.
+     * The job lease: the longest outage that a run is sure to survive. The default is the job's interval, but at least
+     * 3 s and at most 30 s.
      *
      * @see io.arewealive.failover.JobOptions#withLease
      */
@@ -75,6 +84,9 @@ public @interface ClusterScheduled {
     /** The time after which a run is interrupted and counts as failed. By default there is none. */
     String timeLimit() default "";
 
-    /** Whether to skip scheduled runs that are more than a minute late. By default, the job catches up on missed runs with a single run. */
+    /**
+     * Whether to skip scheduled runs that are more than a minute late. By default, the job catches up on missed runs
+     * with a single run.
+     */
     boolean skipMissed() default false;
 }

@@ -5,7 +5,9 @@ import org.springframework.beans.factory.config.BeanDefinitionHolder;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.AutowireCandidateResolver;
 
-/** Hides one bean from optional injection points, such as {@code Optional} and {@code ObjectProvider.getIfAvailable()}. */
+/**
+ * Hides one bean from optional injection points, such as {@code Optional} and {@code ObjectProvider.getIfAvailable()}.
+ */
 record RequiredOnlyResolver(AutowireCandidateResolver delegate, String beanName) implements AutowireCandidateResolver {
 
     /**

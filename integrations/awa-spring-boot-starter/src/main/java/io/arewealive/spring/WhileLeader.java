@@ -33,7 +33,8 @@ public @interface WhileLeader {
     String value();
 
     /**
-     * The group of leaderships that are distributed evenly over the instances; by default none. May contain placeholders.
+     * The group of leaderships that are distributed evenly over the instances; by default none. May contain
+     * placeholders.
      *
      * @see io.arewealive.failover.LeadershipOptions#withBalancingGroup
      */

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** The application's side of an {@link Election}: its listeners and tasks. The methods of {@link Leadership} are thread-safe. */
+/**
+ * The application's side of an {@link Election}: its listeners and tasks. The methods of {@link Leadership} are
+ * thread-safe.
+ */
 final class Candidacy implements Leadership {
 
     private final String name;

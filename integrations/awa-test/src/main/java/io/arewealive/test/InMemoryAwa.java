@@ -108,8 +108,8 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Advances the clock by this duration. The clock pauses at each scheduled run and at each lease or lock expiration, in chronological
-     * order. At a scheduled run, it continues once the job has finished.
+     * Advances the clock by this duration. The clock pauses at each scheduled run and at each lease or lock expiration,
+     * in chronological order. At a scheduled run, it continues once the job has finished.
      *
      * @throws IllegalArgumentException if the time is negative
      */
@@ -126,15 +126,16 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Makes {@link #OTHER_NODE} the leader until {@link #regainLeadership} is called. You can call this method before the application joins
-     * the election; the application then starts as a follower.
+     * Makes {@link #OTHER_NODE} the leader until {@link #regainLeadership} is called. You can call this method before
+     * the application joins the election; the application then starts as a follower.
      */
     public void loseLeadership(String name) {
         control(() -> failover.election(name).setHeldElsewhere(true));
     }
 
     /**
-     * Withdraws {@link #OTHER_NODE}. This node becomes the leader with a greater token, if it is a candidate and has a quorum.
+     * Withdraws {@link #OTHER_NODE}. This node becomes the leader with a greater token, if it is a candidate and has a
+     * quorum.
      *
      * @throws IllegalStateException if {@link #loseLeadership} has not been called for this name
      */
@@ -160,24 +161,25 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Simulates the loss of the quorum. This node loses all leaderships. Writes, linearizable reads and attempts to acquire a lock fail. No
-     * job starts, and no lease expires. Job runs and tasks that hold a lock are interrupted. Idempotent.
+     * Simulates the loss of the quorum. This node loses all leaderships. Writes, linearizable reads and attempts to
+     * acquire a lock fail. No job starts, and no lease expires. Job runs and tasks that hold a lock are interrupted.
+     * Idempotent.
      */
     public void loseQuorum() {
         control(() -> setQuorum(false));
     }
 
     /**
-     * Restores the quorum. Leaders are elected, jobs catch up on missed runs, overdue locks expire, and every other lease restarts with its
-     * full duration. Idempotent.
+     * Restores the quorum. Leaders are elected, jobs catch up on missed runs, overdue locks expire, and every other
+     * lease restarts with its full duration. Idempotent.
      */
     public void regainQuorum() {
         control(() -> setQuorum(true));
     }
 
     /**
-     * Returns the exceptions that leader tasks, jobs and listeners have thrown, oldest first. Like a real node, this node logs such
-     * exceptions and continues.
+     * Returns the exceptions that leader tasks, jobs and listeners have thrown, oldest first. Like a real node, this
+     * node logs such exceptions and continues.
      */
     public List<Throwable> failures() {
         return node.failures();
@@ -204,8 +206,8 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Gives job runs their stop timeout to finish, then interrupts them and the leader tasks, and waits for their threads to exit.
-     * Idempotent.
+     * Gives job runs their stop timeout to finish, then interrupts them and the leader tasks, and waits for their
+     * threads to exit. Idempotent.
      */
     @Override
     public void close() {

@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The key-value store of an in-memory node: checks arguments and the quorum, and applies each command at most once. Thread-safe. */
+/**
+ * The key-value store of an in-memory node: checks arguments and the quorum, and applies each command at most once.
+ * Thread-safe.
+ */
 final class InMemoryKeyValue implements KeyValue {
 
     private static final String AUTHOR = "operator";

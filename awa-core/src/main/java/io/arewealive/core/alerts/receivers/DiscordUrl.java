@@ -6,12 +6,18 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Adds {@code wait=true} to the URL of a Discord webhook. Without this parameter, Discord reports success even if it does not save the message. */
+/**
+ * Adds {@code wait=true} to the URL of a Discord webhook. Without this parameter, Discord reports success even if it
+ * does not save the message.
+ */
 final class DiscordUrl {
 
     private DiscordUrl() {}
 
-    /** Returns the settings with the parameter. The settings are unchanged for other receivers, and if the URL already sets {@code wait}. */
+    /**
+     * Returns the settings with the parameter. The settings are unchanged for other receivers, and if the URL already
+     * sets {@code wait}.
+     */
     static ReceiverSettings withConfirmation(ReceiverSettings receiver) {
         boolean isHeartbeat = "heartbeat".equalsIgnoreCase(receiver.find("kind").orElse(""));
         if (isHeartbeat || receiver.format() != ReceiverKeys.Format.DISCORD) {

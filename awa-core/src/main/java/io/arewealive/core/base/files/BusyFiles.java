@@ -11,8 +11,9 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Renames and deletes files that another program may have open. Windows refuses both operations while a virus scanner, an indexer or a backup
- * program reads the file, so they are retried there for about five seconds. An interrupt does not cancel the retries.
+ * Renames and deletes files that another program may have open. Windows refuses both operations while a virus scanner,
+ * an indexer or a backup program reads the file, so they are retried there for about five seconds. An interrupt does
+ * not cancel the retries.
  */
 public final class BusyFiles {
 

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Applies POSIX permissions on every operating system. On Windows, a file that other users may not read gets an ACL with only the current user,
- * and all other files keep their inherited ACL. If the volume cannot store the ACL, a warning is logged.
+ * Applies POSIX permissions on every operating system. On Windows, a file that other users may not read gets an ACL
+ * with only the current user, and all other files keep their inherited ACL. If the volume cannot store the ACL, a
+ * warning is logged.
  */
 public final class FileModes {
 
@@ -62,7 +63,10 @@ public final class FileModes {
         restrictOnWindows(path, mode);
     }
 
-    /** Returns the permissions of a file. On Windows, they are either {@link PrivateFile#OWNER} or {@link PrivateFile#EVERYONE}. */
+    /**
+     * Returns the permissions of a file. On Windows, they are either {@link PrivateFile#OWNER} or
+     * {@link PrivateFile#EVERYONE}.
+     */
     public static Set<PosixFilePermission> of(Path file) throws IOException {
         if (!WindowsAcl.appliesTo(file)) {
             return Files.getPosixFilePermissions(file);

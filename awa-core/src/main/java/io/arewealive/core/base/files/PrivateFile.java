@@ -13,7 +13,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
 
-/** Writes files atomically. They are on disk when the call returns, and their permissions never exceed the given mode; see {@link FileModes}. */
+/**
+ * Writes files atomically. They are on disk when the call returns, and their permissions never exceed the given mode;
+ * see {@link FileModes}.
+ */
 public final class PrivateFile {
 
     /** The mode of a file that only its owner can read. */

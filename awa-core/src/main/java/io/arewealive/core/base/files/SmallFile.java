@@ -23,8 +23,8 @@ public final class SmallFile {
     private SmallFile() {}
 
     /**
-     * Returns the content of a file; empty if it is larger than {@code most} bytes. Also works for files that do not report their size,
-     * such as {@code /dev/zero}.
+     * Returns the content of a file; empty if it is larger than {@code most} bytes. Also works for files that do not
+     * report their size, such as {@code /dev/zero}.
      */
     public static Optional<byte[]> read(Path file, int most) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {

@@ -31,7 +31,10 @@ public final class WindowsAcl {
         return views.contains("acl") && !views.contains("posix");
     }
 
-    /** Returns the users and groups that have a permission on a file, apart from the current user, the system and the administrators. */
+    /**
+     * Returns the users and groups that have a permission on a file, apart from the current user, the system and the
+     * administrators.
+     */
     public static List<String> othersWith(AclEntryPermission permission, Path file) throws IOException {
         List<AclEntry> entries = view(file).getAcl();
         if (entries.isEmpty()) {
@@ -49,7 +52,9 @@ public final class WindowsAcl {
                 .toList();
     }
 
-    /** Returns the command that leaves only the current user in the ACL of a file. It works in cmd and in PowerShell. */
+    /**
+     * Returns the command that leaves only the current user in the ACL of a file. It works in cmd and in PowerShell.
+     */
     public static String restrictCommand(Path file) {
         return "icacls \"" + file + "\" /reset, then icacls \"" + file + "\" /inheritance:r /grant:r \""
                 + System.getProperty("user.name") + ":F\"";
@@ -63,7 +68,10 @@ public final class WindowsAcl {
         return currentUser(path).map(user -> new InitialAcl("acl:acl", fullControl(user, isDirectory)));
     }
 
-    /** Replaces the ACL, including inherited entries, so that only the current user has access. New files in a directory inherit this. */
+    /**
+     * Replaces the ACL, including inherited entries, so that only the current user has access. New files in a directory
+     * inherit this.
+     */
     static void restrict(Path path) throws IOException {
         view(path).setAcl(fullControl(userOrOwner(path), Files.isDirectory(path)));
     }

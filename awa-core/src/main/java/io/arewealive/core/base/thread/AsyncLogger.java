@@ -63,7 +63,9 @@ public final class AsyncLogger {
         }
     }
 
-    /** Escapes line breaks and terminal control characters, so that text from other processes cannot forge log records. */
+    /**
+     * Escapes line breaks and terminal control characters, so that text from other processes cannot forge log records.
+     */
     static String onOneLine(String text) {
         return CONTROLS.matcher(text)
                 .replaceAll(found -> String.format(

@@ -8,11 +8,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An executor that prefers an idle thread, creates a new thread if all are busy, and queues work only when the maximum number of threads is
- * reached.
+ * An executor that prefers an idle thread, creates a new thread if all are busy, and queues work only when the maximum
+ * number of threads is reached.
  *
- * <p>A standard {@link ThreadPoolExecutor} creates all its core threads before it reuses any. Creating a thread costs more than most of the
- * work here, especially on machines with many threads.
+ * <p>A standard {@link ThreadPoolExecutor} creates all its core threads before it reuses any. Creating a thread costs
+ * more than most of the work here, especially on machines with many threads.
  */
 public final class ElasticExecutor extends ThreadPoolExecutor {
 

@@ -6,8 +6,9 @@ import java.util.Deque;
 import java.util.function.LongConsumer;
 
 /**
- * Passes log lines to the single thread that writes them, so that only this thread blocks when the log is not read. When the queue is full,
- * new lines are dropped and counted until all queued lines are written; then the count is reported.
+ * Passes log lines to the single thread that writes them, so that only this thread blocks when the log is not read.
+ * When the queue is full, new lines are dropped and counted until all queued lines are written; then the count is
+ * reported.
  */
 public final class LogLineQueue {
 

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /**
  * Creates all threads of one node and handles their failures.
  *
- * <p>Every exception and error is logged. Depending on the thread, the node then gives up its role or the work is restarted, and the status
- * shows the failure for some time. Thread-safe.
+ * <p>Every exception and error is logged. Depending on the thread, the node then gives up its role or the work is
+ * restarted, and the status shows the failure for some time. Thread-safe.
  */
 public final class Threads implements AutoCloseable {
 
@@ -82,7 +82,8 @@ public final class Threads implements AutoCloseable {
     }
 
     /**
-     * Creates a thread whose work is restarted after a pause if it fails, until it returns or is interrupted. The thread is not started.
+     * Creates a thread whose work is restarted after a pause if it fails, until it returns or is interrupted. The
+     * thread is not started.
      */
     public Thread restarting(String name, Runnable work) {
         return new NodeThread(this, name, () -> runWithRestarts(name, work));
@@ -117,7 +118,8 @@ public final class Threads implements AutoCloseable {
     }
 
     /**
-     * Creates a daemon thread for a single task. It belongs to the node of the calling thread, if that has one. The thread is not started.
+     * Creates a daemon thread for a single task. It belongs to the node of the calling thread, if that has one. The
+     * thread is not started.
      */
     public static Thread helper(String name, Runnable work) {
         if (Thread.currentThread() instanceof NodeThread own) {

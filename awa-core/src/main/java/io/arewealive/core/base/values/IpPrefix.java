@@ -64,7 +64,9 @@ public record IpPrefix(InetAddress address, int length) {
         return Arrays.equals(network(address), network(other));
     }
 
-    /** Returns whether this is the network address or the broadcast address of an IPv4 network, which no host can have. */
+    /**
+     * Returns whether this is the network address or the broadcast address of an IPv4 network, which no host can have.
+     */
     public boolean isNetworkOrBroadcast() {
         byte[] bytes = address.getAddress();
         if (bytes.length != Integer.BYTES || length >= Integer.SIZE - 1) {

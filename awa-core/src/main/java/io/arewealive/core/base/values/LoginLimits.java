@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 
-/** Timeouts for JDBC drivers that would otherwise wait forever for an unreachable server. Parameters in the JDBC URL take precedence. */
+/**
+ * Timeouts for JDBC drivers that would otherwise wait forever for an unreachable server. Parameters in the JDBC URL
+ * take precedence.
+ */
 public final class LoginLimits {
 
     /** The timeout for a response. Without it, a connection to a host that has disappeared would stay open forever. */

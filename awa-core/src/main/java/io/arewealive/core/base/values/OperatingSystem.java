@@ -2,7 +2,10 @@ package io.arewealive.core.base.values;
 
 import java.io.IOException;
 
-/** The system on which this process runs. macOS is neither Linux nor Windows: it has a shell and POSIX permissions, but no {@code /proc}. */
+/**
+ * The system on which this process runs. macOS is neither Linux nor Windows: it has a shell and POSIX permissions, but
+ * no {@code /proc}.
+ */
 public final class OperatingSystem {
 
     private static final String NAME = System.getProperty("os.name", "an unknown system");

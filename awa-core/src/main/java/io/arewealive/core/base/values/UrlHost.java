@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The host and port of a URL. Accepts host names with an underscore, which containers often have and {@link URI} rejects.
+ * The host and port of a URL. Accepts host names with an underscore, which containers often have and {@link URI}
+ * rejects.
  *
  * @param name the host
  * @param port the port, or -1 if the URL names none

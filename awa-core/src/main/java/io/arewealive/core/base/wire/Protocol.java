@@ -3,10 +3,10 @@ package io.arewealive.core.base.wire;
 /**
  * The versions of the protocol between nodes, which includes messages, replicated commands and snapshots.
  *
- * <p>Nodes of different versions can form one cluster: each node reports in its heartbeats the highest version that it supports, and no
- * node uses a feature that another node does not support yet. A release that adds a message, a command or a part of the snapshot increments
- * {@link #VERSION} once, and the new feature requires that version. The status that a node reports about itself can be extended at any
- * time.
+ * <p>Nodes of different versions can form one cluster: each node reports in its heartbeats the highest version that it
+ * supports, and no node uses a feature that another node does not support yet. A release that adds a message, a command
+ * or a part of the snapshot increments {@link #VERSION} once, and the new feature requires that version. The status
+ * that a node reports about itself can be extended at any time.
  */
 public final class Protocol {
 
@@ -22,13 +22,19 @@ public final class Protocol {
     /** From this version on, the nodes of a large cluster monitor only their neighbors. */
     public static final int NEIGHBOURS = 4;
 
-    /** From this version on, observers of a large cluster pull the log from each other, and receive renewals of leases in batches. */
+    /**
+     * From this version on, observers of a large cluster pull the log from each other, and receive renewals of leases
+     * in batches.
+     */
     public static final int IDLE_PULLS = 5;
 
     /** From this version on, leadership leases are mostly renewed by keep-alives, which are not written to the log. */
     public static final int KEEP_ALIVES = 6;
 
-    /** From this version on, a cluster of more than twenty nodes has no JGroups view, and observers report to the leader through other nodes. */
+    /**
+     * From this version on, a cluster of more than twenty nodes has no JGroups view, and observers report to the leader
+     * through other nodes.
+     */
     public static final int NO_VIEW = 7;
 
     /** From this version on, the observers of a large cluster may send their heartbeats half as often. */
@@ -53,7 +59,10 @@ public final class Protocol {
     /** From this version on, the database can be a member of the quorum. */
     public static final int DATABASE_QUORUM = 12;
 
-    /** From this version on, the lease of a leadership can change its duration, and nodes report the settings of their release. */
+    /**
+     * From this version on, the lease of a leadership can change its duration, and nodes report the settings of their
+     * release.
+     */
     public static final int LEASE_CHANGES = 13;
 
     /** From this version on, a new log in the database is compressed. */

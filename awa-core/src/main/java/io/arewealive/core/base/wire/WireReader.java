@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Reads data that {@link WireWriter} has written. Every length is checked against the remaining data before memory is allocated. */
+/**
+ * Reads data that {@link WireWriter} has written. Every length is checked against the remaining data before memory is
+ * allocated.
+ */
 public final class WireReader {
 
     private final byte[] data;

@@ -66,7 +66,9 @@ public final class WireWriter {
         return i32(encoded.length).raw(encoded);
     }
 
-    /** Writes a string like {@link #text(String)}, but shortens one that has more than {@code maxBytes} bytes in UTF-8. */
+    /**
+     * Writes a string like {@link #text(String)}, but shortens one that has more than {@code maxBytes} bytes in UTF-8.
+     */
     public WireWriter text(String value, int maxBytes) {
         int alwaysFits = maxBytes / MAX_BYTES_PER_CHAR;
         return text(
@@ -107,7 +109,10 @@ public final class WireWriter {
         return size;
     }
 
-    /** Reserves exactly this many additional bytes, so that large contents are not copied when the buffer grows or is returned. */
+    /**
+     * Reserves exactly this many additional bytes, so that large contents are not copied when the buffer grows or is
+     * returned.
+     */
     public WireWriter room(long more) {
         buffer = Arrays.copyOf(buffer, Math.toIntExact(size + more));
         return this;

@@ -11,7 +11,10 @@ import io.arewealive.core.consensus.step.BootstrapPromise.Accepted;
 import io.arewealive.core.consensus.step.BootstrapPromise.Ballot;
 import java.util.Optional;
 
-/** The acceptor of the bootstrap protocol, as in "Paxos Made Simple": makes promises and accepts proposals. Called from the node's loop only. */
+/**
+ * The acceptor of the bootstrap protocol, as in "Paxos Made Simple": makes promises and accepts proposals. Called from
+ * the node's loop only.
+ */
 final class Acceptor {
 
     private BootstrapPromise promise;

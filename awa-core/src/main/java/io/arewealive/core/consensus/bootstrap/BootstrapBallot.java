@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** One attempt of this node to get a bootstrap node chosen: counts promises and acceptances of its ballot. Called from the node's loop only. */
+/**
+ * One attempt of this node to get a bootstrap node chosen: counts promises and acceptances of its ballot. Called from
+ * the node's loop only.
+ */
 final class BootstrapBallot {
 
     private final Ballot ballot;

@@ -13,10 +13,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Identifies a discovery table, and records where its log came from. The table stores its lineage in one row, and each data directory keeps a copy
- * of the row from the table that it last used. {@link DirectoryFit} compares the two. Earlier versions ignore both.
+ * Identifies a discovery table, and records where its log came from. The table stores its lineage in one row, and each
+ * data directory keeps a copy of the row from the table that it last used. {@link DirectoryFit} compares the two.
+ * Earlier versions ignore both.
  *
- * @param mark a random number that is chosen when the table is first filled. A dump or a replica has the mark of its original
+ * @param mark a random number that is chosen when the table is first filled. A dump or a replica has the mark of its
+ *     original
  * @param departures the other tables that held this log before
  * @param epochEnds for earlier epochs, the last entry that the next epoch took over
  */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The indexes and terms of a log, for comparing it with another log of the same epoch. Entries before {@code baseIndex} have been compacted, so a
- * comparison can be inconclusive.
+ * The indexes and terms of a log, for comparing it with another log of the same epoch. Entries before {@code baseIndex}
+ * have been compacted, so a comparison can be inconclusive.
  *
  * @param terms returns the term at an index from {@code baseIndex} to {@code lastIndex}
  */
@@ -21,7 +21,10 @@ public record LogOutline(Epoch epoch, long baseIndex, long commit, long lastInde
         return of(epoch, log.snapshot().index(), log.snapshot().term(), log.entries(), log.commit());
     }
 
-    /** Returns the outline of the log in the database. If the database alone is the quorum, all its entries count as committed. */
+    /**
+     * Returns the outline of the log in the database. If the database alone is the quorum, all its entries count as
+     * committed.
+     */
     static LogOutline of(StoredLog log) {
         LogBlock.Entries tail = log.tail();
         long commit = log.isOpen() ? log.lastIndex() : log.commit();

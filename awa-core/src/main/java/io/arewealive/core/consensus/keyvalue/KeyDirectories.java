@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/** Lists directories in a sorted map of keys. All keys below a directory are adjacent, so that each subdirectory is skipped in one step. */
+/**
+ * Lists directories in a sorted map of keys. All keys below a directory are adjacent, so that each subdirectory is
+ * skipped in one step.
+ */
 final class KeyDirectories {
 
     private static final char AFTER_SLASH = '/' + 1;

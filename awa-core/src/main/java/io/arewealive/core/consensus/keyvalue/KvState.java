@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated keys, values and leases. Deterministic: the same writes in the same order result in the same state and the same results on
- * every node. Written by the loop only; read by any thread.
+ * The replicated keys, values and leases. Deterministic: the same writes in the same order result in the same state and
+ * the same results on every node. Written by the loop only; read by any thread.
  *
  * <p>The messages of refused writes are part of the replicated state, so all versions must create the same ones.
  */
@@ -259,8 +259,8 @@ public final class KvState implements KvView {
     }
 
     /**
-     * Returns a refusal if the store would exceed its maximum size. The keys below {@code awa/} have a limit of their own, so that
-     * applications cannot use up their space.
+     * Returns a refusal if the store would exceed its maximum size. The keys below {@code awa/} have a limit of their
+     * own, so that applications cannot use up their space.
      */
     private Optional<CommandResult> refuseExceededSize(List<KvWrite> writes, WriteContext context) {
         long bytes = totals.bytes();
@@ -400,7 +400,10 @@ public final class KvState implements KvView {
                 "there is no lease " + number + ", or no longer; ask for a new one (awa kv lease grant)");
     }
 
-    /** Returns the current term of a lease, from which the leader calculates its expiry; empty if the lease does not exist. */
+    /**
+     * Returns the current term of a lease, from which the leader calculates its expiry; empty if the lease does not
+     * exist.
+     */
     public Optional<Term> term(long number) {
         return Optional.ofNullable(leases.get(number)).map(lease -> new Term(number, lease.millis, lease.renewals()));
     }
@@ -457,7 +460,8 @@ public final class KvState implements KvView {
     }
 
     /**
-     * Revokes all leases and deletes the keys bound to them. Future fencing tokens are greater than any that may have been granted.
+     * Revokes all leases and deletes the keys bound to them. Future fencing tokens are greater than any that may have
+     * been granted.
      *
      * @param floor future tokens are also greater than this
      */

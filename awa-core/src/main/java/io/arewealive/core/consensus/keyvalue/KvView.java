@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A view of the key-value store that any thread can read while the loop changes the store. Each result reflects one point in time between
- * two changes of a key.
+ * A view of the key-value store that any thread can read while the loop changes the store. Each result reflects one
+ * point in time between two changes of a key.
  */
 public interface KvView {
 

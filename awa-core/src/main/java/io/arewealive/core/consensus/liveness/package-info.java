@@ -1,4 +1,6 @@
-/** Failure detection: decides from silence and closed connections which nodes are suspect or offline. Performs no I/O. */
+/**
+ * Failure detection: decides from silence and closed connections which nodes are suspect or offline. Performs no I/O.
+ */
 @NullMarked
 package io.arewealive.core.consensus.liveness;
 

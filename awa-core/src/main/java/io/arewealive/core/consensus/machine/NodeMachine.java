@@ -68,8 +68,8 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * The deterministic state machine of a node: each step takes inputs and the current time, and returns effects. It connects the replicated log,
- * the failure detector and the replicated state. Called from the node's loop only.
+ * The deterministic state machine of a node: each step takes inputs and the current time, and returns effects. It
+ * connects the replicated log, the failure detector and the replicated state. Called from the node's loop only.
  */
 public final class NodeMachine {
 
@@ -200,8 +200,8 @@ public final class NodeMachine {
     }
 
     /**
-     * Declares that a tie-breaker is configured, which decides which node of a two-node cluster continues without the other. Call before the
-     * first step.
+     * Declares that a tie-breaker is configured, which decides which node of a two-node cluster continues without the
+     * other. Call before the first step.
      */
     public NodeMachine withTieBreaker() {
         context.member().tieBreakerChanged(TieBreakerPlace.AWAY);
@@ -321,8 +321,8 @@ public final class NodeMachine {
     }
 
     /**
-     * Returns when the next step is due at the latest. Work that need not be punctual is delayed slightly, so that it shares a step with other
-     * work: wake-ups cause most of the cost of an idle node.
+     * Returns when the next step is due at the latest. Work that need not be punctual is delayed slightly, so that it
+     * shares a step with other work: wake-ups cause most of the cost of an idle node.
      */
     public long deadlineNanos() {
         long deadline = context.liveness().deadlineNanos(context.nanos());
@@ -453,7 +453,9 @@ public final class NodeMachine {
         }
     }
 
-    /** Applies the cluster-wide settings once they are known; defaults apply to settings that the cluster does not have. */
+    /**
+     * Applies the cluster-wide settings once they are known; defaults apply to settings that the cluster does not have.
+     */
     private void applySettings() {
         ReplicatedSettings agreed = context.state().replicatedSettings();
         if (appliedSettings.filter(agreed::equals).isPresent()) {

@@ -96,8 +96,8 @@ public final class ChangeCodec {
     }
 
     /**
-     * Returns the hash of the change list after this change is appended: the first 128 bits of SHA-256 over the previous hash and the
-     * change.
+     * Returns the hash of the change list after this change is appended: the first 128 bits of SHA-256 over the
+     * previous hash and the change.
      */
     public static ChangeHash next(ChangeHash previous, Bytes encoded) {
         try {

@@ -109,7 +109,10 @@ public final class ChangeList {
                 size - gone * BLOCK_SIZE);
     }
 
-    /** Returns up to {@code limit} changes after {@code version}, which must not be below the floor. The list is immutable, and decodes them on access. */
+    /**
+     * Returns up to {@code limit} changes after {@code version}, which must not be below the floor. The list is
+     * immutable, and decodes them on access.
+     */
     public List<NodeChange> since(long version, int limit) {
         if (version < floor) {
             throw new IllegalArgumentException("version " + version + " lies below the floor " + floor);

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The replicated node table. Deterministic: the same edits in the same order result in the same rows, versions and hashes on every node.
- * Called from the loop only.
+ * The replicated node table. Deterministic: the same edits in the same order result in the same rows, versions and
+ * hashes on every node. Called from the loop only.
  *
  * <p>The messages of refused edits are part of the replicated state, so all versions must create the same ones.
  */
@@ -283,7 +283,10 @@ public final class NodeTableState {
                 : done(create(node, cause));
     }
 
-    /** Handles a new node whose name is already in the table: the row may be reserved for it, replaceable, or in use by another node. */
+    /**
+     * Handles a new node whose name is already in the table: the row may be reserved for it, replaceable, or in use by
+     * another node.
+     */
     private Result resolveNameConflict(
             Node taken, TableEdit.Announce announce, Cause cause, Predicate<NodeId> isAlive) {
         Node node = announce.node();
@@ -335,7 +338,10 @@ public final class NodeTableState {
         return done(replace(updated, cause));
     }
 
-    /** Marks all nodes as absent: rows of permanent nodes are reserved for their servers, and those of ephemeral nodes are deleted. */
+    /**
+     * Marks all nodes as absent: rows of permanent nodes are reserved for their servers, and those of ephemeral nodes
+     * are deleted.
+     */
     public void reserveAll(Cause cause, int keep) {
         for (Node node : List.copyOf(byId.values())) {
             if (node.lifetime() == Lifetime.EPHEMERAL) {

@@ -9,7 +9,9 @@ import io.arewealive.node.NodeId;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The binary form of edits of the node table. They use the command numbers up to {@link #LAST}, which are never reused. */
+/**
+ * The binary form of edits of the node table. They use the command numbers up to {@link #LAST}, which are never reused.
+ */
 public final class TableEditCodec {
 
     /** The last command number that is reserved for edits of the node table. */

@@ -1,5 +1,6 @@
 /**
- * The versioned node table: rows, numbered changes, their hash chain, and the rules for edits. Deterministic: no I/O, no clock, no threads.
+ * The versioned node table: rows, numbered changes, their hash chain, and the rules for edits. Deterministic: no I/O,
+ * no clock, no threads.
  */
 @NullMarked
 package io.arewealive.core.consensus.nodetable;

@@ -23,7 +23,10 @@ final class Follower {
         this.replica = replica;
     }
 
-    /** Handles an append message of the current term's leader. Returns false if the two logs conflict in committed entries. */
+    /**
+     * Handles an append message of the current term's leader. Returns false if the two logs conflict in committed
+     * entries.
+     */
     boolean append(NodeId from, RaftMessage.Append message) {
         startTerm(message.term());
         round = Math.max(round, message.round());

@@ -302,8 +302,8 @@ final class LeaderTerm {
     }
 
     /**
-     * Completes a change of voters as soon as the joint membership is committed. A leader that is not among the new voters first tries to
-     * transfer its leadership.
+     * Completes a change of voters as soon as the joint membership is committed. A leader that is not among the new
+     * voters first tries to transfer its leadership.
      */
     private void finishChange() {
         Membership membership = replica.membership();

@@ -3,7 +3,10 @@ package io.arewealive.core.consensus.raft;
 import io.arewealive.node.NodeId;
 import java.util.Optional;
 
-/** A leadership transfer in progress. The leader accepts no new proposals; once the target has the whole log, it is told to campaign. */
+/**
+ * A leadership transfer in progress. The leader accepts no new proposals; once the target has the whole log, it is told
+ * to campaign.
+ */
 final class LeadershipTransfer {
 
     private Optional<NodeId> target = Optional.empty();

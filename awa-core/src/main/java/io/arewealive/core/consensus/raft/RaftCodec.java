@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** The binary format of Raft messages, on the network and in the files of the log. Checks every length before it allocates memory. */
+/**
+ * The binary format of Raft messages, on the network and in the files of the log. Checks every length before it
+ * allocates memory.
+ */
 @SuppressWarnings("EnumOrdinal") // the ordinals are part of the format, which a test verifies
 public final class RaftCodec {
 

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * An effect that the Raft machine requests. The machine itself holds back every message that depends on a write, so the caller may execute
- * effects as they arrive: {@code Persist} and {@code PersistSnapshot} in order on one thread, confirmed by {@code Persisted} in the same order;
- * everything else immediately.
+ * An effect that the Raft machine requests. The machine itself holds back every message that depends on a write, so the
+ * caller may execute effects as they arrive: {@code Persist} and {@code PersistSnapshot} in order on one thread,
+ * confirmed by {@code Persisted} in the same order; everything else immediately.
  */
 public sealed interface RaftEffect {
 
@@ -32,7 +32,8 @@ public sealed interface RaftEffect {
     }
 
     /**
-     * Write a received snapshot to disk, then confirm with {@code Persisted(sequence)}. The snapshot replaces the log before it.
+     * Write a received snapshot to disk, then confirm with {@code Persisted(sequence)}. The snapshot replaces the log
+     * before it.
      *
      * @param dropWholeLog whether the log after the snapshot conflicts with it and must be removed too
      */

@@ -9,14 +9,15 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The Raft state machine of one node, with pre-vote, joint consensus, leadership transfer and ReadIndex as described in the Raft thesis.
+ * The Raft state machine of one node, with pre-vote, joint consensus, leadership transfer and ReadIndex as described in
+ * the Raft thesis.
  *
- * <p>It has no thread, clock, disk or network: each step takes inputs and the current time, and returns effects. Inputs of the same step share
- * one write and one message to each follower. The first step returns the state found on disk: {@code Restore}, then {@code Apply} up to the
- * commit index known there. Called from one thread only.
+ * <p>It has no thread, clock, disk or network: each step takes inputs and the current time, and returns effects. Inputs
+ * of the same step share one write and one message to each follower. The first step returns the state found on disk:
+ * {@code Restore}, then {@code Apply} up to the commit index known there. Called from one thread only.
  *
- * <p>An entry is applied once it is committed and on this node's own disk, so that everything this node has shown is still in its log after a
- * crash.
+ * <p>An entry is applied once it is committed and on this node's own disk, so that everything this node has shown is
+ * still in its log after a crash.
  */
 public final class RaftMachine {
 
@@ -138,8 +139,8 @@ public final class RaftMachine {
     }
 
     /**
-     * Returns the metadata for a snapshot of the state machine taken after this index was applied. Empty if no snapshot is needed: a newer one is
-     * being installed, or nothing was applied since the last one.
+     * Returns the metadata for a snapshot of the state machine taken after this index was applied. Empty if no snapshot
+     * is needed: a newer one is being installed, or nothing was applied since the last one.
      */
     public Optional<SnapshotMeta> snapshotMeta(long appliedIndex) {
         EntryLog log = replica.log;

@@ -5,7 +5,10 @@ import io.arewealive.node.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** A message between the Raft machines of two nodes. Each contains its sender's term. Any message may be lost, duplicated or reordered. */
+/**
+ * A message between the Raft machines of two nodes. Each contains its sender's term. Any message may be lost,
+ * duplicated or reordered.
+ */
 public sealed interface RaftMessage {
 
     /** Returns the sender's term when it created the message. */
@@ -62,7 +65,8 @@ public sealed interface RaftMessage {
     record AppendReply(long term, long round, long matched) implements RaftMessage {}
 
     /**
-     * The negative reply to {@link Append}: the follower's log does not contain the previous entry, or its term is later.
+     * The negative reply to {@link Append}: the follower's log does not contain the previous entry, or its term is
+     * later.
      *
      * @param round the highest round received in this term
      * @param prevIndex the previous index of the refused message

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the effects of a step. Messages are held back until term and vote are on disk, and are sent only if they still belong to the current
- * term: a reply from an earlier term could contain a promise that no longer holds.
+ * Collects the effects of a step. Messages are held back until term and vote are on disk, and are sent only if they
+ * still belong to the current term: a reply from an earlier term could contain a promise that no longer holds.
  */
 final class RaftOutbox {
 

@@ -10,10 +10,12 @@ import java.time.Duration;
  * @param electionMax the maximum of that time
  * @param jitterMin the minimum delay of a pre-vote after the failure detector has lost the leader
  * @param jitterMax the maximum of that delay
- * @param pullWait how long a pull waits for new entries; a dead upstream node is replaced after this time plus twice {@code heartbeat}
+ * @param pullWait how long a pull waits for new entries; a dead upstream node is replaced after this time plus twice
+ *     {@code heartbeat}
  * @param maxBatchBytes the payload of an append message, pull reply or part of a snapshot
  * @param maxInFlight the maximum number of append messages in transit to one follower
- * @param maxUncommitted the maximum number of accepted proposals that are not committed; further ones are rejected as busy
+ * @param maxUncommitted the maximum number of accepted proposals that are not committed; further ones are rejected as
+ *     busy
  * @param maxSnapshotBytes the maximum size of an accepted snapshot
  * @param promoteWithin how many entries a node may be behind the end of the log to become a voter
  */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Linearizable reads without log entries (Raft thesis 6.4): records the commit index, sends heartbeats to all voters, and completes a read once a
- * quorum has replied to that round or a later one. All reads of a step share a round.
+ * Linearizable reads without log entries (Raft thesis 6.4): records the commit index, sends heartbeats to all voters,
+ * and completes a read once a quorum has replied to that round or a later one. All reads of a step share a round.
  */
 final class ReadIndexRounds {
 

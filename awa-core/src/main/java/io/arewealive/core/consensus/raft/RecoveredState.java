@@ -45,8 +45,8 @@ public record RecoveredState(
     }
 
     /**
-     * Returns the state of the first node of a new cluster: a snapshot of the empty state with this node as the only voter. Its {@code snapshot}
-     * and {@code snapshotData} must be on disk before a machine starts from it.
+     * Returns the state of the first node of a new cluster: a snapshot of the empty state with this node as the only
+     * voter. Its {@code snapshot} and {@code snapshotData} must be on disk before a machine starts from it.
      */
     public static RecoveredState forBootstrap(NodeId self) {
         var snapshot = new SnapshotMeta(1, 1, Membership.of(Set.of(self)));

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The state that all parts of a node's Raft machine share, such as log, term and role, and the operations that change it. */
+/**
+ * The state that all parts of a node's Raft machine share, such as log, term and role, and the operations that change
+ * it.
+ */
 final class Replica {
 
     /** The result of merging entries from another node. */
@@ -87,8 +90,8 @@ final class Replica {
     }
 
     /**
-     * Returns the index up to which entries are committed and on this node's disk. They may be applied, and this node reports this position to
-     * others.
+     * Returns the index up to which entries are committed and on this node's disk. They may be applied, and this node
+     * reports this position to others.
      */
     long durableCommit() {
         return Math.min(commit, journal.durable());
@@ -295,12 +298,17 @@ final class Replica {
         }
     }
 
-    /** Returns whether a received snapshot is being written to disk. Until that is done, nothing is applied and no snapshot is sent. */
+    /**
+     * Returns whether a received snapshot is being written to disk. Until that is done, nothing is applied and no
+     * snapshot is sent.
+     */
     boolean isInstalling() {
         return installing.isPresent();
     }
 
-    /** Replaces the log up to the index of a received snapshot, and later entries if they are not consistent with it. */
+    /**
+     * Replaces the log up to the index of a received snapshot, and later entries if they are not consistent with it.
+     */
     void install(SnapshotMeta meta, Bytes data) {
         remoteUpdateReceived();
         boolean keepTail = meta.index() > log.baseIndex() && log.matches(meta.index(), meta.term());

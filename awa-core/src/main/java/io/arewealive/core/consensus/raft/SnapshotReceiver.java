@@ -5,7 +5,10 @@ import io.arewealive.node.NodeId;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Assembles a snapshot from its parts. All parts of a snapshot come from one sender, because two nodes may encode the same state differently. */
+/**
+ * Assembles a snapshot from its parts. All parts of a snapshot come from one sender, because two nodes may encode the
+ * same state differently.
+ */
 final class SnapshotReceiver {
 
     private static final long GROWTH = 128;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A cluster event before it is published. It gets its number and time when the command that contains it is applied. If that command grants
- * a lease, the detail {@code token} contains the number of the lease.
+ * A cluster event before it is published. It gets its number and time when the command that contains it is applied. If
+ * that command grants a lease, the detail {@code token} contains the number of the lease.
  */
 public record ClusterEventDraft(
         EventType type, Severity severity, String subject, String message, Map<String, String> details) {

@@ -39,11 +39,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The replicated state of the cluster: node table, failure decisions, cluster-wide settings, key-value store, cluster events, and the
- * outcomes of recent commands.
+ * The replicated state of the cluster: node table, failure decisions, cluster-wide settings, key-value store, cluster
+ * events, and the outcomes of recent commands.
  *
- * <p>Deterministic: applies log entries and returns their outcomes, writes and restores snapshots, and does nothing else. Called from the
- * loop only.
+ * <p>Deterministic: applies log entries and returns their outcomes, writes and restores snapshots, and does nothing
+ * else. Called from the loop only.
  */
 public final class ClusterState {
 
@@ -230,7 +230,10 @@ public final class ClusterState {
                 : !command.isRenewal();
     }
 
-    /** The context in which one command is applied: its metadata, the operations on this state, and the collected effects. */
+    /**
+     * The context in which one command is applied: its metadata, the operations on this state, and the collected
+     * effects.
+     */
     final class CommandContext {
 
         private final long index;

@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A command in the replicated log. It is encoded with its number first, which {@link #read} maps to its type; numbers are never reused.
+ * A command in the replicated log. It is encoded with its number first, which {@link #read} maps to its type; numbers
+ * are never reused.
  *
  * <p>The effect of a command depends only on the replicated state and the command's {@link Envelope}.
  */
@@ -272,7 +273,8 @@ public interface Command {
     /**
      * Records that the leader is monitoring the nodes.
      *
-     * @param unmonitoredMillis duration of the preceding period without monitoring, as far as the leader knows; -1 if unknown
+     * @param unmonitoredMillis duration of the preceding period without monitoring, as far as the leader knows; -1 if
+     *     unknown
      */
     record RecordMonitoring(long unmonitoredMillis) implements Command, OfNoNode {
         @Override
@@ -422,8 +424,8 @@ public interface Command {
     }
 
     /**
-     * Writes to the key-value store and, if that succeeds, publishes cluster events. This ensures that each change is reported exactly
-     * once.
+     * Writes to the key-value store and, if that succeeds, publishes cluster events. This ensures that each change is
+     * reported exactly once.
      */
     record WriteAndPublish(KvWrite write, List<ClusterEventDraft> events) implements Command, OfNoNode {
         /** Copies the events. */

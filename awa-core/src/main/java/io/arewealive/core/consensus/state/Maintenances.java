@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The maintenance windows of single nodes and of the whole cluster. Part of the replicated state: deterministic, without a clock. Called
- * from the loop only.
+ * The maintenance windows of single nodes and of the whole cluster. Part of the replicated state: deterministic,
+ * without a clock. Called from the loop only.
  */
 public final class Maintenances {
 
@@ -117,7 +117,9 @@ public final class Maintenances {
         return any;
     }
 
-    /** Removes the expired maintenance windows and returns their nodes; an empty element stands for the whole cluster. */
+    /**
+     * Removes the expired maintenance windows and returns their nodes; an empty element stands for the whole cluster.
+     */
     List<Optional<NodeId>> expire(long timeMillis) {
         List<Optional<NodeId>> expired = new ArrayList<>();
         nodes.forEach((id, window) -> {

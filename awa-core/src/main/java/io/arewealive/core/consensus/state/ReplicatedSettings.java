@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The cluster-wide settings on which the replicated state depends. Every node must interpret them in the same way, whatever its own
- * configuration contains. Values are validated before they enter the log; a value that cannot be parsed counts as the default.
+ * The cluster-wide settings on which the replicated state depends. Every node must interpret them in the same way,
+ * whatever its own configuration contains. Values are validated before they enter the log; a value that cannot be
+ * parsed counts as the default.
  *
  * @param values all settings that are not the default, as they were set, sorted by key
  * @param changesKept how many changes of the node table are stored

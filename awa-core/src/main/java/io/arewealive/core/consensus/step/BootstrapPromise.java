@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The Paxos acceptor state of a node while the members elect the bootstrap node. It is written to disk before the node replies.
+ * The Paxos acceptor state of a node while the members elect the bootstrap node. It is written to disk before the node
+ * replies.
  *
  * @param promised the node ignores all lower ballots
  * @param accepted the latest choice that the node accepted; empty if there is none

@@ -124,7 +124,10 @@ public sealed interface Effect {
      */
     record EncodeSnapshot(SnapshotMeta meta, Supplier<Bytes> data) implements Effect {}
 
-    /** Changes the discovery table in one transaction, then reads it. Answered by {@link Input.DiscoveryAnswered}, unless the database hangs. */
+    /**
+     * Changes the discovery table in one transaction, then reads it. Answered by {@link Input.DiscoveryAnswered},
+     * unless the database hangs.
+     */
     record QueryDiscovery(long request, List<RowChange> changes) implements DatabaseQuery {
         /** Copies the list. */
         public QueryDiscovery {
@@ -164,7 +167,9 @@ public sealed interface Effect {
     /** Notifies watchers about the keys that one log entry has changed. */
     record KeysChanged(List<KvChange> changes) implements Effect {}
 
-    /** Reports that the key-value store was restored from a snapshot, so that earlier changes are unknown on this node. */
+    /**
+     * Reports that the key-value store was restored from a snapshot, so that earlier changes are unknown on this node.
+     */
     record KeysRestored(long revision) implements Effect {}
 
     /** Completes a request for a snapshot. */

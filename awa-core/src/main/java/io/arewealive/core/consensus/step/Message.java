@@ -200,10 +200,16 @@ public sealed interface Message
          */
         record Done(Outcome outcome, long index) implements SubmitResult {}
 
-        /** The command was not appended to the log, because this node is not the leader or is overloaded. A retry is safe. */
+        /**
+         * The command was not appended to the log, because this node is not the leader or is overloaded. A retry is
+         * safe.
+         */
         record NotAppended() implements SubmitResult {}
 
-        /** The command was appended to the log, but the leader has lost its leadership since. The command may still be applied later. */
+        /**
+         * The command was appended to the log, but the leader has lost its leadership since. The command may still be
+         * applied later.
+         */
         record LeadershipLost() implements SubmitResult {}
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param software its version of AWA
  * @param protocol the highest version of the {@link io.arewealive.core.base.wire.Protocol} that it supports
  * @param wallMillis its clock when it reported this
- * @param maxStoreBytes maximum size in bytes of a key-value store that its heap can hold; {@link Long#MAX_VALUE} if unknown
+ * @param maxStoreBytes maximum size in bytes of a key-value store that its heap can hold; {@link Long#MAX_VALUE} if
+ *     unknown
  * @param tieBreaker the tie-breaker that it is configured with; {@link TieBreakerPlace#NONE} if unknown
  * @param platform the platform it runs on
  * @param writeProgress whether the cluster completes writes, as far as it knows

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The binary form of status tables. The names and types of the columns are sent once, before the rows, so that a reader of another version
- * can select the columns that it knows. Columns that are not sent have no value.
+ * The binary form of status tables. The names and types of the columns are sent once, before the rows, so that a reader
+ * of another version can select the columns that it knows. Columns that are not sent have no value.
  */
 final class RowCodec {
 

@@ -10,7 +10,8 @@ public sealed interface TieBreakerAnswer {
      *
      * @param record the record; empty if there is none
      * @param mark identifies the tie-breaker, see {@link TieBreakerPlace}
-     * @param highest the record with the highest number that this node's data directory had seen before; empty if there is none
+     * @param highest the record with the highest number that this node's data directory had seen before; empty if there
+     *     is none
      */
     record Found(Optional<TieBreakerRecord> record, long mark, Optional<TieBreakerRecord> highest)
             implements TieBreakerAnswer {}

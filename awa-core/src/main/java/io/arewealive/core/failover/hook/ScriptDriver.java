@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Runs one program when this node becomes the leader, and another when it loses the leadership. Both receive the details as environment
- * variables: {@code AWA_LEADERSHIP}, {@code AWA_NODE}, {@code AWA_TOKEN} and {@code AWA_BEFORE}.
+ * Runs one program when this node becomes the leader, and another when it loses the leadership. Both receive the
+ * details as environment variables: {@code AWA_LEADERSHIP}, {@code AWA_NODE}, {@code AWA_TOKEN} and {@code AWA_BEFORE}.
  */
 public final class ScriptDriver implements Driver {
 

@@ -58,7 +58,10 @@ public final class LeaderTaskProblems {
         return problems;
     }
 
-    /** Returns whether {@link #of} reports a failed task of this leadership, which it does only for nodes that are online. */
+    /**
+     * Returns whether {@link #of} reports a failed task of this leadership, which it does only for nodes that are
+     * online.
+     */
     static boolean hasFailed(String name, RecordSnapshot records, ClusterStatus status) {
         return LeadershipStates.of(records)
                 .leaderships()

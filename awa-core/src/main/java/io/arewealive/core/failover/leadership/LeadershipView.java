@@ -36,12 +36,18 @@ public final class LeadershipView {
         this.whyUnknown = whyUnknown;
     }
 
-    /** Returns the status according to these records. Without a quorum it names no leader, because another node may have taken over. */
+    /**
+     * Returns the status according to these records. Without a quorum it names no leader, because another node may have
+     * taken over.
+     */
     public static LeadershipView of(RecordSnapshot records, ClusterStatus status) {
         return new LeadershipView(records, status, status.quorum() ? Optional.empty() : Optional.of("no quorum"));
     }
 
-    /** Returns the status while the records cannot be updated. It names no leader, because the stored leases may have expired. */
+    /**
+     * Returns the status while the records cannot be updated. It names no leader, because the stored leases may have
+     * expired.
+     */
     public static LeadershipView ofOutdated(RecordSnapshot records, ClusterStatus status) {
         return new LeadershipView(records, status, Optional.of("unknown, because this node's view cannot be updated"));
     }

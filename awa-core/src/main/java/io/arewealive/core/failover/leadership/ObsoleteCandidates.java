@@ -49,7 +49,10 @@ public final class ObsoleteCandidates {
                 && context.records().snapshot().hasAny(LeadershipRecords.CANDIDATES);
     }
 
-    /** Submits the next batch of deletions. A failed write needs no handling, because the next search finds the same records. */
+    /**
+     * Submits the next batch of deletions. A failed write needs no handling, because the next search finds the same
+     * records.
+     */
     public void deleteIfDue() {
         long nanos = context.nanos().getAsLong();
         if (nanos - dueNanos < 0 || !isResponsible()) {

@@ -20,7 +20,10 @@ public interface StoppableListener extends LeadershipListener {
      */
     void leadershipChanging(long token, Optional<LeaderRecord> holder);
 
-    /** Returns whether this listener does work for which the cluster needs a leader, as opposed to only reporting the leader. */
+    /**
+     * Returns whether this listener does work for which the cluster needs a leader, as opposed to only reporting the
+     * leader.
+     */
     default boolean isWork() {
         return true;
     }

@@ -3,7 +3,10 @@ package io.arewealive.core.failover.lease;
 import java.time.Duration;
 import java.util.OptionalDouble;
 
-/** The CPU quota of this process, which changes when its container is resized. One thread refreshes it, and any thread may read it. */
+/**
+ * The CPU quota of this process, which changes when its container is resized. One thread refreshes it, and any thread
+ * may read it.
+ */
 public final class CpuLimit {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 

@@ -29,10 +29,15 @@ final class LockReleases {
     private final Runnable wake;
     private final Set<Release> open = ConcurrentHashMap.newKeySet();
 
-    /** The open releases without a pending write. They are retried in order, so that a simulation can be replayed from its seed. */
+    /**
+     * The open releases without a pending write. They are retried in order, so that a simulation can be replayed from
+     * its seed.
+     */
     private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    /** When to close each lock that is kept for less than the minimum lease duration. Ordered, like {@link #waiting}. */
+    /**
+     * When to close each lock that is kept for less than the minimum lease duration. Ordered, like {@link #waiting}.
+     */
     private final Map<HeldLock, Long> delayed = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /**

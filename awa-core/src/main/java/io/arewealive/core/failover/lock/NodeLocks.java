@@ -24,7 +24,10 @@ public final class NodeLocks {
     private final LockReleases releases;
     private final LockTurns turns;
 
-    /** The running tasks in the order of their start, so that a simulation can be replayed from its seed. Iterate over a copy. */
+    /**
+     * The running tasks in the order of their start, so that a simulation can be replayed from its seed. Iterate over a
+     * copy.
+     */
     private final Set<LockedTask> tasks = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private final AtomicLong lastRequest = new AtomicLong();

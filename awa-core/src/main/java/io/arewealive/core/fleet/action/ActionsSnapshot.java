@@ -328,7 +328,10 @@ public record ActionsSnapshot(
         return runningOn(action.order().key()).map(other -> "for action " + other.id());
     }
 
-    /** Returns whether a condition is fulfilled. An instance with an online node counts as running, even if it is not monitored. */
+    /**
+     * Returns whether a condition is fulfilled. An instance with an online node counts as running, even if it is not
+     * monitored.
+     */
     public boolean isFulfilled(ActionCondition condition) {
         return states.entrySet().stream()
                         .anyMatch(each -> condition.appliesTo(
@@ -368,8 +371,9 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns the node that runs an action. For a service, a node on its own host is preferred; for an instance, a node on another host,
-     * because a node that stops its own host does not see the outcome. Rendezvous hashing decides between several nodes.
+     * Returns the node that runs an action. For a service, a node on its own host is preferred; for an instance, a node
+     * on another host, because a node that stops its own host does not see the outcome. Rendezvous hashing decides
+     * between several nodes.
      */
     private Optional<Prober> assignee(Action action) {
         String key = action.order().key();

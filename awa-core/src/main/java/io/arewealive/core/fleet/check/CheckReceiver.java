@@ -83,7 +83,10 @@ final class CheckReceiver {
         return refused.get();
     }
 
-    /** Handles a request to run checks. Returns the results if they are available quickly; otherwise they are sent later. */
+    /**
+     * Handles a request to run checks. Returns the results if they are available quickly; otherwise they are sent
+     * later.
+     */
     byte[] receive(String from, byte[] question) throws InterruptedException, ExecutionException {
         CheckBatch batch = CheckBatch.read(question).orElse(null);
         if (batch == null) {

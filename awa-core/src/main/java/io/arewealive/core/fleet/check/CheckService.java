@@ -40,8 +40,8 @@ public final class CheckService implements AutoCloseable {
     private static final int MAX_THREADS = 16;
     private static final int MAX_QUEUED = 5_000;
     /**
-     * The maximum number of concurrent probes, including those of scheduled checks. A probe that hangs despite an interrupt keeps its
-     * thread.
+     * The maximum number of concurrent probes, including those of scheduled checks. A probe that hangs despite an
+     * interrupt keeps its thread.
      */
     private static final int MAX_PROBES = 1_000;
 

@@ -33,7 +33,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Translates monitoring commands in JSON into operations on behalf of one author. Responds to every input, including invalid ones. Thread-safe. */
+/**
+ * Translates monitoring commands in JSON into operations on behalf of one author. Responds to every input, including
+ * invalid ones. Thread-safe.
+ */
 public final class CommandDispatcher {
 
     private static final String HEARTBEAT = "heartbeat";

@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The targets that this node knows, from its settings, its application and the store. Only {@link #find} is thread-safe. */
+/**
+ * The targets that this node knows, from its settings, its application and the store. Only {@link #find} is
+ * thread-safe.
+ */
 final class Targets {
     private final Function<ServiceDefinition, TargetController> controllers;
     private final Consumer<TargetController> onRemoval;

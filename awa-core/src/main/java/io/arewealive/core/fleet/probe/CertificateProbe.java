@@ -79,7 +79,10 @@ final class CertificateProbe implements ObservingProbe {
         return new CertificateExpiry(minValidity, Optional.empty()).check(now, received.chain);
     }
 
-    /** Accepts every certificate. This is safe, because the probe sends no data after the handshake and uses only the certificates. */
+    /**
+     * Accepts every certificate. This is safe, because the probe sends no data after the handshake and uses only the
+     * certificates.
+     */
     private static final class TrustAllManager extends X509ExtendedTrustManager {
         private X509Certificate[] chain = {};
         private @Nullable SSLSession session;

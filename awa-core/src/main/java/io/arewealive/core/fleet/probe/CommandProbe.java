@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs a program that reports the state of the service with its exit code, like the plugins of Nagios ("Nagios Plugin API", Nagios Core 4
- * documentation).
+ * Runs a program that reports the state of the service with its exit code, like the plugins of Nagios ("Nagios Plugin
+ * API", Nagios Core 4 documentation).
  */
 public final class CommandProbe implements ObservingProbe, ProbeContext.ContextAware {
 

@@ -20,8 +20,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Checks whether a file exists or contains a text, like {@code file_exists} and {@code file_contains} of gossipcheck. Does not follow links
- * out of the allowed directories.
+ * Checks whether a file exists or contains a text, like {@code file_exists} and {@code file_contains} of gossipcheck.
+ * Does not follow links out of the allowed directories.
  */
 final class FileProbe implements HostProbe, ProbeContext.ContextAware {
 

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The probe providers of this node by kind: those on the class path, and those that the application has added. Thread-safe. */
+/**
+ * The probe providers of this node by kind: those on the class path, and those that the application has added.
+ * Thread-safe.
+ */
 public final class ProbeTypes {
 
     private final Map<String, ProbeProvider> added = new ConcurrentHashMap<>();

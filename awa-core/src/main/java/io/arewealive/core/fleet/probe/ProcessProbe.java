@@ -150,7 +150,9 @@ final class ProcessProbe implements HostProbe {
                         && isInterpreted(process, word));
     }
 
-    /** Returns whether the word is a relative path that leads to the program from the working directory of the process. */
+    /**
+     * Returns whether the word is a relative path that leads to the program from the working directory of the process.
+     */
     private static boolean isBeside(ProcessHandle process, String word, String real) {
         try {
             return real.startsWith("/")

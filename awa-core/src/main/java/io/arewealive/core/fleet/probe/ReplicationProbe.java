@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds the replication state to the result of another probe. A failure to read that state never makes the service count as down. */
+/**
+ * Adds the replication state to the result of another probe. A failure to read that state never makes the service count
+ * as down.
+ */
 public final class ReplicationProbe implements ObservingProbe {
 
     private final Probe health;

@@ -81,7 +81,9 @@ public final class ServiceSection {
         }
     }
 
-    /** The last result, reused while nothing changes: assembling a thousand services every second would be expensive. */
+    /**
+     * The last result, reused while nothing changes: assembling a thousand services every second would be expensive.
+     */
     private record CachedStatus(
             Optional<StatusInput> input,
             Instant from,
@@ -262,8 +264,8 @@ public final class ServiceSection {
     }
 
     /**
-     * Reports services with different settings on several nodes, because the result of probes then depends on which node monitors the
-     * service.
+     * Reports services with different settings on several nodes, because the result of probes then depends on which
+     * node monitors the service.
      */
     private static List<Problem> differences(Collection<Prober> available) {
         Map<String, Map<String, String>> nodes = new TreeMap<>();

@@ -40,7 +40,10 @@ public final class FleetView {
         return status;
     }
 
-    /** Returns whether this node has a quorum and follows the log. Otherwise its records may be outdated, and it cannot write. */
+    /**
+     * Returns whether this node has a quorum and follows the log. Otherwise its records may be outdated, and it cannot
+     * write.
+     */
     public boolean isCurrent() {
         return isCurrent;
     }

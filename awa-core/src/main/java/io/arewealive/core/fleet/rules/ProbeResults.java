@@ -29,7 +29,10 @@ final class ProbeResults {
         }
     }
 
-    /** Discards the confirmed state and confirms the next result without retries, because an action is changing the service. */
+    /**
+     * Discards the confirmed state and confirms the next result without retries, because an action is changing the
+     * service.
+     */
     void expectChange() {
         confirmed = Optional.empty();
         unconfirmedResults = retries;

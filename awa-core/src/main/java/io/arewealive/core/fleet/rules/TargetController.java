@@ -137,8 +137,8 @@ public final class TargetController {
     }
 
     /**
-     * Passes the result of a {@link TargetDecision.RunAction} to this controller. Returns true if the target should be probed
-     * now.
+     * Passes the result of a {@link TargetDecision.RunAction} to this controller. Returns true if the target should be
+     * probed now.
      */
     public boolean actionEnded(Observation cause, CheckRepair.Result result, long nanos) {
         boolean wasForestalling = repairs.mayForestallAlarm();

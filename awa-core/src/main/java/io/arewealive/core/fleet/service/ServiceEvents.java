@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Compares the current state of a service with its stored record, and determines the new record and the event that reports the change. Has
- * no side effects.
+ * Compares the current state of a service with its stored record, and determines the new record and the event that
+ * reports the change. Has no side effects.
  *
  * @param record the record to store
  * @param notice the event to publish, if any

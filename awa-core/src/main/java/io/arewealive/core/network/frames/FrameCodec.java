@@ -7,8 +7,8 @@ import io.arewealive.node.NodeId;
 import java.nio.ByteBuffer;
 
 /**
- * Encodes and decodes frames. The layout is big-endian: magic (4), protocol version (1), flags (1), cluster id (16), sender (16),
- * incarnation (8), length of the body (4), body. A change of this layout requires a new version.
+ * Encodes and decodes frames. The layout is big-endian: magic (4), protocol version (1), flags (1), cluster id (16),
+ * sender (16), incarnation (8), length of the body (4), body. A change of this layout requires a new version.
  */
 public final class FrameCodec {
 

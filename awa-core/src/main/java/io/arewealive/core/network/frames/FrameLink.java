@@ -12,7 +12,10 @@ import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.View;
 
-/** Transports frames between addresses and maintains the view, over a separate JGroups stack or over the application's channel. */
+/**
+ * Transports frames between addresses and maintains the view, over a separate JGroups stack or over the application's
+ * channel.
+ */
 public interface FrameLink {
 
     /** Receives the events of a link. */

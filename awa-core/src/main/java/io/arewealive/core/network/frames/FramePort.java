@@ -7,7 +7,8 @@ import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lowest protocol above the transport. Frames enter and leave the stack here, so they bypass retransmission, ordering and flow control.
+ * The lowest protocol above the transport. Frames enter and leave the stack here, so they bypass retransmission,
+ * ordering and flow control.
  */
 public final class FramePort extends Protocol {
 

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 /**
  * A bounded queue per destination, written in order by a pool thread.
  *
- * <p>A stalled destination delays only itself. Packets that exceed the limits are dropped and counted. After a failed write, all waiting
- * packets are dropped, because they were meant for a connection that no longer exists.
+ * <p>A stalled destination delays only itself. Packets that exceed the limits are dropped and counted. After a failed
+ * write, all waiting packets are dropped, because they were meant for a connection that no longer exists.
  *
  * @param <D> the type of a destination
  */

@@ -69,8 +69,8 @@ public final class CancellableGms extends GMS {
     }
 
     /**
-     * Rejects duplicate nodes. If this node itself is rejected, it keeps trying to join for a while, because its previous process may not
-     * have been removed yet.
+     * Rejects duplicate nodes. If this node itself is rejected, it keeps trying to join for a while, because its
+     * previous process may not have been removed yet.
      */
     @Override
     protected @Nullable Object handle(GmsHeader header, Message message) {

@@ -9,8 +9,8 @@ import org.jgroups.Address;
 /**
  * Detects a node that wants to join with the id of a running member.
  *
- * <p>Its data directory is a copy, or was restored from a backup while the original cluster is still running. A restarted node is not
- * affected, because the connection of its previous process has closed.
+ * <p>Its data directory is a copy, or was restored from a backup while the original cluster is still running. A
+ * restarted node is not affected, because the connection of its previous process has closed.
  */
 public final class DuplicateNodes {
 

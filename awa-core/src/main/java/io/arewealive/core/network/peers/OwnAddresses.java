@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the configured peer addresses that lead to this node itself.
  *
- * <p>These are the addresses that it listens on and the one that it advertises. The advertised host name counts even if it cannot be
- * resolved here or now resolves to another address. A name that also resolves to another address of the same family is ignored, because it
- * may refer to several nodes. Thread-safe.
+ * <p>These are the addresses that it listens on and the one that it advertises. The advertised host name counts even if
+ * it cannot be resolved here or now resolves to another address. A name that also resolves to another address of the
+ * same family is ignored, because it may refer to several nodes. Thread-safe.
  */
 public final class OwnAddresses {
 
@@ -35,7 +35,8 @@ public final class OwnAddresses {
     }
 
     /**
-     * Records the result of a name lookup. If the list is empty, because the name cannot be resolved, the previous result remains valid.
+     * Records the result of a name lookup. If the list is empty, because the name cannot be resolved, the previous
+     * result remains valid.
      */
     public synchronized void resolved(PeerAddress peer, List<InetAddress> addresses) {
         List<IpAddress> places = addresses.stream()
@@ -60,8 +61,8 @@ public final class OwnAddresses {
     }
 
     /**
-     * Returns whether the address may belong to this node. A host usually has one address per family; a second one that does not belong to
-     * this node belongs to another host.
+     * Returns whether the address may belong to this node. A host usually has one address per family; a second one that
+     * does not belong to this node belongs to another host.
      */
     private boolean mayBeHere(IpAddress place, List<IpAddress> all) {
         boolean only = all.stream()

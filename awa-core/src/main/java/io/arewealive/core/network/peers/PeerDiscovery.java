@@ -56,8 +56,8 @@ public final class PeerDiscovery extends Discovery {
     private static final int SEARCHES_PER_MEMBER_CONTACT = 4;
 
     /**
-     * The maximum number of addresses contacted in one search, so that a hundred nodes that have lost their connections do not overload
-     * each other. The remaining addresses are contacted in later searches.
+     * The maximum number of addresses contacted in one search, so that a hundred nodes that have lost their connections
+     * do not overload each other. The remaining addresses are contacted in later searches.
      */
     private static final int MAX_CONTACTS_PER_SEARCH = 16;
 
@@ -287,8 +287,8 @@ public final class PeerDiscovery extends Discovery {
     }
 
     /**
-     * Sends the addresses of all members to the new members, and the addresses of the new members to the others, in one message per member.
-     * JGroups would send one message per pair, ten thousand when a hundred nodes meet.
+     * Sends the addresses of all members to the new members, and the addresses of the new members to the others, in one
+     * message per member. JGroups would send one message per pair, ten thousand when a hundred nodes meet.
      */
     @Override
     protected void disseminateDiscoveryInformation(

@@ -14,13 +14,16 @@ import java.util.Optional;
  * @param nodeName the name of this node, for log lines
  * @param incarnation a number that grows with each start of this node
  * @param listen the address to listen on
- * @param advertised the address at which other nodes reach this one, if it differs from {@code listen} (address translation)
+ * @param advertised the address at which other nodes reach this one, if it differs from {@code listen} (address
+ *     translation)
  * @param peers the addresses, in the form {@code host:port}, at which to discover other nodes initially
  * @param timing the timeouts and intervals
  * @param transport the transport protocol
- * @param hostChannel an {@code org.jgroups.JChannel} of the embedding application, connected or not, to use instead of a separate one;
- *     {@code listen}, {@code advertised}, {@code peers}, {@code timing} and {@code transport} then have no effect
- * @param keys the keys of the cluster for TLS between the nodes; without them, connections are neither encrypted nor authenticated
+ * @param hostChannel an {@code org.jgroups.JChannel} of the embedding application, connected or not, to use instead of
+ *     a separate one; {@code listen}, {@code advertised}, {@code peers}, {@code timing} and {@code transport} then have
+ *     no effect
+ * @param keys the keys of the cluster for TLS between the nodes; without them, connections are neither encrypted nor
+ *     authenticated
  */
 public record ChannelOptions(
         String clusterName,

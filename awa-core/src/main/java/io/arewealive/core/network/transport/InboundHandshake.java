@@ -24,8 +24,8 @@ import org.jgroups.util.Util;
 /**
  * Performs the handshake of inbound connections, beginning with TLS if the cluster has keys.
  *
- * <p>A client that sends nothing does not delay others and is disconnected after a timeout. The number of simultaneous handshakes is
- * limited, both in total and per remote address.
+ * <p>A client that sends nothing does not delay others and is disconnected after a timeout. The number of simultaneous
+ * handshakes is limited, both in total and per remote address.
  */
 final class InboundHandshake {
 
@@ -73,7 +73,9 @@ final class InboundHandshake {
 
     /** Receives the connections that have passed the checks. */
     interface Server {
-        /** Handles a connection whose certificates have been checked, if the cluster has keys. Any exception closes it. */
+        /**
+         * Handles a connection whose certificates have been checked, if the cluster has keys. Any exception closes it.
+         */
         void receive(Socket checked) throws Exception;
     }
 

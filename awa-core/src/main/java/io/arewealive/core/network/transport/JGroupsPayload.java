@@ -34,8 +34,9 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the contents of a message before the JGroups protocols parse it. The protocols allocate memory for any length that a message
- * claims, run Java deserialization if a flag requests it, and flood the log or abort a merge if a required value is missing.
+ * Validates the contents of a message before the JGroups protocols parse it. The protocols allocate memory for any
+ * length that a message claims, run Java deserialization if a flag requests it, and flood the log or abort a merge if a
+ * required value is missing.
  */
 final class JGroupsPayload {
 
@@ -100,7 +101,8 @@ final class JGroupsPayload {
     /**
      * Validates the payload for the protocols that will parse it.
      *
-     * @throws IOException if a protocol would allocate more memory than the message justifies, or would miss a required value
+     * @throws IOException if a protocol would allocate more memory than the message justifies, or would miss a required
+     *     value
      */
     static void check(BaseMessage message) throws Exception {
         require(!message.isFlagSet(Message.Flag.SERIALIZED), "a serialized object");

@@ -15,7 +15,10 @@ final class KeyFileWatch {
 
     static final int INTERVAL_SECONDS = 1;
 
-    /** Uses the project's root logger name, because the launcher shows only warnings for this package, to hide the messages of JGroups. */
+    /**
+     * Uses the project's root logger name, because the launcher shows only warnings for this package, to hide the
+     * messages of JGroups.
+     */
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
     private final String nodeName;

@@ -247,7 +247,9 @@ final class NodeConnection {
         return isIdle;
     }
 
-    /** Tells the peer that this connection is no longer needed, and closes it. Blocks if the peer has stopped reading. */
+    /**
+     * Tells the peer that this connection is no longer needed, and closes it. Blocks if the peer has stopped reading.
+     */
     void release() {
         isReleased = true;
         sendLast(CONNECTION_RELEASE);
@@ -278,8 +280,8 @@ final class NodeConnection {
     }
 
     /**
-     * Handles a client that is not a node: a status request, which may remain unanswered, or an exit notice. The caller closes the
-     * connection.
+     * Handles a client that is not a node: a status request, which may remain unanswered, or an exit notice. The caller
+     * closes the connection.
      */
     void receive(StatusRequest.StatusProvider answers, Consumer<String> lastWords) throws IOException {
         if (in.readInt() == ExitNotice.MAGIC) {

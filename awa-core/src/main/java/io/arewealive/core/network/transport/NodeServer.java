@@ -32,15 +32,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages the connections of a node, with one active connection per peer.
  *
- * <p>Inbound connections are handled by an {@link InboundHandshake}. If two nodes connect to each other at the same time, both keep the
- * connection that was opened by the node with the greater address. A peer that connects again is accepted even if it already has a
- * connection or now uses other certificates; see {@link SpareConnections}. The number of connections from non-members is limited.
+ * <p>Inbound connections are handled by an {@link InboundHandshake}. If two nodes connect to each other at the same
+ * time, both keep the connection that was opened by the node with the greater address. A peer that connects again is
+ * accepted even if it already has a connection or now uses other certificates; see {@link SpareConnections}. The number
+ * of connections from non-members is limited.
  */
 final class NodeServer {
 
     private static final int MAX_NON_MEMBERS = 256;
 
-    /** The backlog of the server socket, sized for the simultaneous start of a whole cluster. The operating system may reduce it. */
+    /**
+     * The backlog of the server socket, sized for the simultaneous start of a whole cluster. The operating system may
+     * reduce it.
+     */
     private static final int BACKLOG = 1_024;
 
     /** The pause after a connection could not be accepted, for example because this process has too many open files. */
@@ -275,8 +279,8 @@ final class NodeServer {
     }
 
     /**
-     * Activates a new connection, unless both sides have connected at the same time and the other connection is to be kept. Returns the
-     * active connection.
+     * Activates a new connection, unless both sides have connected at the same time and the other connection is to be
+     * kept. Returns the active connection.
      *
      * @throws IOException if this server is closed
      */

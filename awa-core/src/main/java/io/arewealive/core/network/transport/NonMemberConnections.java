@@ -6,11 +6,11 @@ import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
- * Limits the connections of peers that have completed the handshake but are not members: nodes that are about to join, and any other
- * process that can reach the port.
+ * Limits the connections of peers that have completed the handshake but are not members: nodes that are about to join,
+ * and any other process that can reach the port.
  *
- * <p>Each connection uses a thread, so their number is limited; an additional connection replaces the oldest. A node joins within a second,
- * so its connection does not count here for long.
+ * <p>Each connection uses a thread, so their number is limited; an additional connection replaces the oldest. A node
+ * joins within a second, so its connection does not count here for long.
  *
  * @param <C> the type of a connection
  */

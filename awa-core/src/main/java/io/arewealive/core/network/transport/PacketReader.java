@@ -19,9 +19,9 @@ import org.jgroups.util.SeqnoList;
 import org.jgroups.util.Util;
 
 /**
- * Parses one JGroups message from a packet. Accepts only what this stack sends: single messages with bytes, without a payload, or with a
- * list of sequence numbers. Everything else remains unparsed, in particular Java serialization. Every length is checked before memory is
- * allocated.
+ * Parses one JGroups message from a packet. Accepts only what this stack sends: single messages with bytes, without a
+ * payload, or with a list of sequence numbers. Everything else remains unparsed, in particular Java serialization.
+ * Every length is checked before memory is allocated.
  */
 public record PacketReader(Optional<Message> message, boolean multicast, Optional<String> problem) {
 
@@ -78,7 +78,10 @@ public record PacketReader(Optional<Message> message, boolean multicast, Optiona
         }
     }
 
-    /** Returns an upper estimate for the cost of a packet of this length, including its effects, in microseconds of CPU time. */
+    /**
+     * Returns an upper estimate for the cost of a packet of this length, including its effects, in microseconds of CPU
+     * time.
+     */
     int cost(int length) {
         boolean frame = message.filter(FramePort::isFrame).isPresent();
         return frame ? 40 + length / 400 : 250 + length / 10;
@@ -111,8 +114,8 @@ public record PacketReader(Optional<Message> message, boolean multicast, Optiona
     }
 
     /**
-     * Validates the headers without consuming them. Headers of unknown protocols are rejected, because some allocate memory for any length
-     * that they claim.
+     * Validates the headers without consuming them. Headers of unknown protocols are rejected, because some allocate
+     * memory for any length that they claim.
      */
     private static void checkHeaders(ByteArrayDataInputStream in) throws IOException, ClassNotFoundException {
         int start = in.position();

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLException;
 
-/** Requests the cluster status from a node without being a node itself. Each request uses its own connection. Thread-safe. */
+/**
+ * Requests the cluster status from a node without being a node itself. Each request uses its own connection.
+ * Thread-safe.
+ */
 public final class StatusClient {
 
     private final Optional<ClusterKeys> keys;
@@ -37,7 +40,8 @@ public final class StatusClient {
     }
 
     /**
-     * Returns the encoded status from the node at this address. If the host name resolves to several addresses, they are tried in turn.
+     * Returns the encoded status from the node at this address. If the host name resolves to several addresses, they
+     * are tried in turn.
      *
      * @param clusterId the expected cluster; nodes of other clusters do not respond
      * @throws IOException if no node responds; the message states the reason for the operator

@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The protocol by which clients that are not members request the status of the cluster. Each request uses its own connection.
+ * The protocol by which clients that are not members request the status of the cluster. Each request uses its own
+ * connection.
  *
- * <p>Request: magic (4), version (1), cluster id (16). Response: magic (4), version (1), length (4), status. If the node does not answer,
- * it closes the connection.
+ * <p>Request: magic (4), version (1), cluster id (16). Response: magic (4), version (1), length (4), status. If the
+ * node does not answer, it closes the connection.
  */
 final class StatusRequest {
 

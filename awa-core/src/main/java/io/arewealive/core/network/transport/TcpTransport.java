@@ -163,7 +163,10 @@ public final class TcpTransport extends TP
         return server.map(NodeServer::port).orElse(0);
     }
 
-    /** Returns whether connecting to this address from this machine reaches this node: it listens there, or advertises the address. */
+    /**
+     * Returns whether connecting to this address from this machine reaches this node: it listens there, or advertises
+     * the address.
+     */
     public boolean isSelf(IpAddress address) {
         return address.equals(local_physical_addr)
                 || (address.getPort() == listeningPort() && listensAt(address.getIpAddress()));
@@ -296,7 +299,10 @@ public final class TcpTransport extends TP
         return NodeAddress.of(address).filter(NodeAddress::isAnyStart).map(NodeAddress::node);
     }
 
-    /** Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their connections later. */
+    /**
+     * Replaces the set of nodes that this node considers lost. Thread-safe; returns immediately and closes their
+     * connections later.
+     */
     public void lost(Set<NodeId> nodes) {
         Set<NodeId> newlyLost = memberConnections.setLost(nodes);
         if (viewMode.isSuspended()) {
@@ -416,8 +422,8 @@ public final class TcpTransport extends TP
     }
 
     /**
-     * Returns whether the message belongs to this cluster. Discovery requests for a cluster with another name are answered, so that the
-     * sender's status can show the correct name.
+     * Returns whether the message belongs to this cluster. Discovery requests for a cluster with another name are
+     * answered, so that the sender's status can show the correct name.
      */
     private boolean isOfThisCluster(Message message, NodeConnection from) {
         TpHeader header = message.getHeader(id);

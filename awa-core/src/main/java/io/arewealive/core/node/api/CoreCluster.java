@@ -21,7 +21,10 @@ import io.arewealive.node.NodeTable;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
 
-/** Implements the cluster of the public API. Reads the published snapshot, and submits changes to the loop on behalf of one author. */
+/**
+ * Implements the cluster of the public API. Reads the published snapshot, and submits changes to the loop on behalf of
+ * one author.
+ */
 public class CoreCluster implements Cluster {
 
     private static final Duration MAX_STATUS_TIMEOUT = Duration.ofMinutes(1);

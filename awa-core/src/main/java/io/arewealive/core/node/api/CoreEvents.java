@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Implements the event history of the public API. Reads the latest events from memory and older ones from the database. */
+/**
+ * Implements the event history of the public API. Reads the latest events from memory and older ones from the database.
+ */
 public final class CoreEvents implements Events {
 
     static final int MAX_LIMIT = 10_000;

@@ -29,8 +29,8 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Implements the key-value store of the public API. Local reads use the published state; writes and linearizable reads pass through the
- * loop.
+ * Implements the key-value store of the public API. Local reads use the published state; writes and linearizable reads
+ * pass through the loop.
  */
 public final class CoreKeyValue implements KeyValue {
 

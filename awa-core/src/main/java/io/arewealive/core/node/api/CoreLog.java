@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Implements the replicated log of the public API. Combines the published snapshot with the statistics of the log files. */
+/**
+ * Implements the replicated log of the public API. Combines the published snapshot with the statistics of the log
+ * files.
+ */
 public final class CoreLog implements Log {
 
     /** The components from which the log API reads. */

@@ -90,7 +90,8 @@ public final class Restoration {
      *
      * @param name name of the first node; if it is in the node table, the node takes over that row
      * @return the id of the new cluster
-     * @throws io.arewealive.StartException if the directory is not empty or cannot be written. Nothing remains in it in that case
+     * @throws io.arewealive.StartException if the directory is not empty or cannot be written. Nothing remains in it in
+     *     that case
      */
     public UUID into(Path directory, String name, Instant now) {
         UUID clusterId = UUID.randomUUID();

@@ -8,7 +8,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Passes changes of the shared settings from the loop to the management interfaces, on a thread that exists only while there are changes. */
+/**
+ * Passes changes of the shared settings from the loop to the management interfaces, on a thread that exists only while
+ * there are changes.
+ */
 public final class SharedSettingsWatch implements AutoCloseable {
 
     private final Supplier<Map<String, String>> settings;

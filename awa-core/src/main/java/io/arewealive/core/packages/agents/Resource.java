@@ -92,7 +92,10 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
         return this instanceof SystemdUnit;
     }
 
-    /** Returns the systemd unit for which a stop of this resource is waiting; empty if there is none, or systemd does not answer. */
+    /**
+     * Returns the systemd unit for which a stop of this resource is waiting; empty if there is none, or systemd does
+     * not answer.
+     */
     default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
         return Optional.empty();
     }

@@ -41,7 +41,10 @@ public interface PackageControl {
      */
     String stopLine(PackageToken run);
 
-    /** Returns a shell command that kills all systemd units of the package and prints their names; empty if it has no unit. */
+    /**
+     * Returns a shell command that kills all systemd units of the package and prints their names; empty if it has no
+     * unit.
+     */
     default Optional<String> killLine() {
         String commands = resources().stream()
                 .flatMap(resource -> resource.killCommand().stream())

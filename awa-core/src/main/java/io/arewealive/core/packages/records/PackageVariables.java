@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Converts the variables that a control script defines into the definition of a package. The methods throw an {@link IllegalArgumentException}
- * that names the variable if a value is invalid. Not thread-safe.
+ * Converts the variables that a control script defines into the definition of a package. The methods throw an
+ * {@link IllegalArgumentException} that names the variable if a value is invalid. Not thread-safe.
  */
 public final class PackageVariables {
 
@@ -174,7 +174,8 @@ public final class PackageVariables {
     }
 
     /**
-     * Returns the addresses from {@code ip}, {@code prefix} and {@code netdev}, and from the same names with the suffixes _0, _1 and so on.
+     * Returns the addresses from {@code ip}, {@code prefix} and {@code netdev}, and from the same names with the
+     * suffixes _0, _1 and so on.
      */
     private List<ServiceAddress> addresses() {
         List<ServiceAddress> all = new ArrayList<>();

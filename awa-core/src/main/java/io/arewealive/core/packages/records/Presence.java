@@ -128,7 +128,10 @@ public record Presence(
             return isFrozen || (slowStop.isPresent() && !guard.byWatchdog());
         }
 
-        /** Returns whether other nodes take over after a timeout, with neither a fence nor a watchdog to make sure of the stop. */
+        /**
+         * Returns whether other nodes take over after a timeout, with neither a fence nor a watchdog to make sure of
+         * the stop.
+         */
         public boolean reliesOnTimeout() {
             return !isFrozen && !hasFence && !guard.byWatchdog();
         }

@@ -144,7 +144,10 @@ public final class PackageRelations {
         return apart.getOrDefault(name, new TreeSet<>());
     }
 
-    /** Returns whether this package precedes the other one in the start order. It also has priority if both require the same node. */
+    /**
+     * Returns whether this package precedes the other one in the start order. It also has priority if both require the
+     * same node.
+     */
     boolean precedes(String name, String other) {
         return order.indexOf(name) < order.indexOf(other);
     }

@@ -137,8 +137,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns whether this node can start the package, or already runs it. A running package continues while its control script cannot be
-     * read, for example because it is being edited.
+     * Returns whether this node can start the package, or already runs it. A running package continues while its
+     * control script cannot be read, for example because it is being edited.
      */
     private boolean canStartOrContinue(String name) {
         return canRun.test(name) || isHere(name);
@@ -186,7 +186,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return new Destinations(packages, group(name));
     }
 
-    /** Returns whether the package, or another one of its group on this node, is in maintenance and so does not move. */
+    /**
+     * Returns whether the package, or another one of its group on this node, is in maintenance and so does not move.
+     */
     private boolean isPinned(String name) {
         return isInMaintenance(name) || group(name).stream().anyMatch(each -> isInMaintenance(each) && isHere(each));
     }
@@ -400,7 +402,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
                 .anyMatch(each -> packages.view(each).stoppingSlowly().isPresent());
     }
 
-    /** Returns whether a package that must stop before this one may run on this node, or has not been probed here yet. */
+    /**
+     * Returns whether a package that must stop before this one may run on this node, or has not been probed here yet.
+     */
     boolean mayFollowerRunHere(String name) {
         return relations.allFollowers(name).stream()
                 .map(packages::view)

@@ -157,7 +157,9 @@ public record PackagesSnapshot(
         return node.state() == NodeState.ONLINE && !isInMaintenance(node);
     }
 
-    /** Returns whether the node is not expected to run packages soon. A node whose state is still unknown may come up. */
+    /**
+     * Returns whether the node is not expected to run packages soon. A node whose state is still unknown may come up.
+     */
     static boolean isAway(NodeStatus node) {
         return node.state() == NodeState.OFFLINE || node.state() == NodeState.LEFT || isInMaintenance(node);
     }

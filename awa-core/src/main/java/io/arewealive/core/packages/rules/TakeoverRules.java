@@ -29,7 +29,10 @@ import java.util.function.Function;
  * evidence of a stop, has the node fenced, or blocks the package with an alert. Not thread-safe.
  */
 final class TakeoverRules {
-    /** How long a frozen package stays with a lost node, and how long an online node has to show that it can still write. */
+    /**
+     * How long a frozen package stays with a lost node, and how long an online node has to show that it can still
+     * write.
+     */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     /** The circumstances of a wait for a node. The wait restarts when any component changes. */

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Defines what programs inherit from this process: its environment without the variables meant only for AWA, and the default action for
- * SIGHUP. The launcher ignores that signal, and its child processes would inherit that.
+ * Defines what programs inherit from this process: its environment without the variables meant only for AWA, and the
+ * default action for SIGHUP. The launcher ignores that signal, and its child processes would inherit that.
  */
 public final class ProgramEnvironment {
 

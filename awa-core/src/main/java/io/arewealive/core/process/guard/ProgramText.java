@@ -59,7 +59,10 @@ public final class ProgramText {
         builder.command(words);
     }
 
-    /** Refuses arguments that Java has already altered, when it read them from the command line or the environment of this process. */
+    /**
+     * Refuses arguments that Java has already altered, when it read them from the command line or the environment of
+     * this process.
+     */
     public static void requireIntact(List<String> arguments) throws IOException {
         for (String argument : arguments) {
             if (!isIntact(argument)) {

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds a shell that can open network connections, and starts it in its own session, so that signals to the process group of this process
- * do not reach it.
+ * Finds a shell that can open network connections, and starts it in its own session, so that signals to the process
+ * group of this process do not reach it.
  */
 public final class ShellFinder {
 
     /**
-     * Reads a script from standard input, up to a line with "end", and runs it. Thus the script appears neither in the process list nor on
-     * disk.
+     * Reads a script from standard input, up to a line with "end", and runs it. Thus the script appears neither in the
+     * process list nor on disk.
      */
     private static final String LOADER = """
             while IFS= read -r line && [ "$line" != end ]; do script="$script$line

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Delivers events to listeners and keeps the most recent ones for queries. Publishing never blocks, because each listener has its own
- * bounded queue and thread. Thread-safe.
+ * Delivers events to listeners and keeps the most recent ones for queries. Publishing never blocks, because each
+ * listener has its own bounded queue and thread. Thread-safe.
  */
 public final class EventBus implements AutoCloseable {
 

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The most recent key changes, without gaps, for watches: at most 10,000 changes with at most 4 MiB of values. Written by the loop; read by
- * any thread.
+ * The most recent key changes, without gaps, for watches: at most 10,000 changes with at most 4 MiB of values. Written
+ * by the loop; read by any thread.
  */
 public final class KeyHistory {
 
@@ -117,7 +117,9 @@ public final class KeyHistory {
         ownKeyListener.run();
     }
 
-    /** Returns how often the keys were restored. Revisions from before a restore may be used again for other changes. */
+    /**
+     * Returns how often the keys were restored. Revisions from before a restore may be used again for other changes.
+     */
     public long restores() {
         return restores.get();
     }

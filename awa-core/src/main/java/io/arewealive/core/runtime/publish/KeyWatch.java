@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * A listener with its own thread, which reads the key history from its last position. It needs no queue, so a slow listener cannot overflow
- * one.
+ * A listener with its own thread, which reads the key history from its last position. It needs no queue, so a slow
+ * listener cannot overflow one.
  */
 final class KeyWatch implements KvWatch {
 

@@ -20,8 +20,8 @@ import java.util.Set;
 /**
  * A listener with its own queue and thread.
  *
- * <p>When the queue is full, further events are dropped until the listener has processed all queued events. It then receives one resync
- * event per stream for the events it missed, and continues with the next event.
+ * <p>When the queue is full, further events are dropped until the listener has processed all queued events. It then
+ * receives one resync event per stream for the events it missed, and continues with the next event.
  */
 final class Subscription implements AutoCloseable {
 

@@ -37,7 +37,10 @@ public final class SettingValues {
         }
     }
 
-    /** Returns the parsed value, or the default if the setting is not set or invalid. An invalid value is reported as a problem. */
+    /**
+     * Returns the parsed value, or the default if the setting is not set or invalid. An invalid value is reported as a
+     * problem.
+     */
     public <T> T get(KeySpec<T> spec) {
         String defaultValue = spec.defaultText().orElseThrow();
         texts.putIfAbsent(spec.name(), new Value(defaultValue, Origins.DEFAULT));

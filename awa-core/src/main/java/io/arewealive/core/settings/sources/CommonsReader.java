@@ -20,7 +20,9 @@ import org.apache.commons.configuration2.event.ConfigurationErrorEvent;
 import org.apache.commons.configuration2.event.EventListener;
 import org.apache.commons.configuration2.event.EventSource;
 
-/** Reads keys, values and variables from a Commons Configuration object. Use this class only if the library is present. */
+/**
+ * Reads keys, values and variables from a Commons Configuration object. Use this class only if the library is present.
+ */
 final class CommonsReader {
 
     /** A key that no configuration contains, and that is valid in every key syntax. */
@@ -38,7 +40,10 @@ final class CommonsReader {
         this.problems = problems;
     }
 
-    /** Returns the sources in descending order of precedence. A source that cannot be read is left out, and reported as a problem. */
+    /**
+     * Returns the sources in descending order of precedence. A source that cannot be read is left out, and reported as
+     * a problem.
+     */
     List<HostSource> sources() {
         List<HostSource> sources = new ArrayList<>();
         addSources(root, sources);

@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * Reads the settings in the Commons Configuration object that the host application has passed to the builder.
  *
- * <p>The library is optional, so this class refers to it only by name, and loads {@link CommonsReader} only if there is such an object.
+ * <p>The library is optional, so this class refers to it only by name, and loads {@link CommonsReader} only if there is
+ * such an object.
  */
 final class HostConfiguration {
 
@@ -18,7 +19,10 @@ final class HostConfiguration {
 
     private HostConfiguration() {}
 
-    /** Returns the settings in descending order of precedence; an empty list if the application has passed no configuration. */
+    /**
+     * Returns the settings in descending order of precedence; an empty list if the application has passed no
+     * configuration.
+     */
     static List<SettingsLayer> read(AwaProvider.Plan plan, ConfigProblems problems) {
         Optional<?> configuration = find(plan);
         if (configuration.isEmpty()) {

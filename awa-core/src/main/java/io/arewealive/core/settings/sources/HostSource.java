@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
  */
 record HostSource(String name, Map<String, List<String>> values, List<String> otherKeys) {
 
-    /** Matches an escaped dot ({@code awa..cluster}), the start of an attribute ({@code awa[@cluster]}), and the separators of XPath. */
+    /**
+     * Matches an escaped dot ({@code awa..cluster}), the start of an attribute ({@code awa[@cluster]}), and the
+     * separators of XPath.
+     */
     private static final Pattern SEPARATOR = Pattern.compile("\\.\\.|\\[@|/@?");
 
     /** Matches the attributes that belong to XML itself, such as {@code xml:space} and {@code xmlns}. */

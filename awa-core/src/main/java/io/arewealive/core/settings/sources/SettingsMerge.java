@@ -89,7 +89,10 @@ public final class SettingsMerge {
         }
     }
 
-    /** Returns the value of one setting, regardless of all others; empty if it is not set or its variables cannot be resolved. */
+    /**
+     * Returns the value of one setting, regardless of all others; empty if it is not set or its variables cannot be
+     * resolved.
+     */
     public Optional<String> only(String key) {
         return resolved(key, origin(key)).filter(text -> !text.isEmpty()).map(text -> Catalogue.normalize(key, text));
     }

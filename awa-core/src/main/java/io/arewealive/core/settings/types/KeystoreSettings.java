@@ -21,7 +21,10 @@ public record KeystoreSettings(Path file) {
         return new KeystoreSettings(Files.isDirectory(place) ? place.resolve(FILE) : place);
     }
 
-    /** Returns the file next to the keystore that contains the password: {@code cluster.password} for {@code cluster.p12}. */
+    /**
+     * Returns the file next to the keystore that contains the password: {@code cluster.password} for
+     * {@code cluster.p12}.
+     */
     public Path passwordFile() {
         String name = file.getFileName().toString();
         int dot = name.lastIndexOf('.');

@@ -10,7 +10,10 @@ public final class ListText {
 
     private ListText() {}
 
-    /** Returns the elements of a comma-separated list. An escaped comma is part of the element; empty elements are dropped. */
+    /**
+     * Returns the elements of a comma-separated list. An escaped comma is part of the element; empty elements are
+     * dropped.
+     */
     public static List<String> split(String text) {
         return ValueTypes.split(text);
     }

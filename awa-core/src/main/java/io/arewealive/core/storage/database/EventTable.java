@@ -70,7 +70,9 @@ final class EventTable {
         return expired;
     }
 
-    /** Returns the newest events of a stream that can still be read, at most {@code limit}. Damaged rows are skipped. */
+    /**
+     * Returns the newest events of a stream that can still be read, at most {@code limit}. Damaged rows are skipped.
+     */
     static List<Event> readable(Database database, EventStream stream, int limit) {
         Deque<Event> newest = new ArrayDeque<>();
         long after = 0;

@@ -24,8 +24,8 @@ public final class TableStores {
     /**
      * Returns the store for a place, not yet opened.
      *
-     * <p>It is a {@link NoStore} if the place is {@link StorePlace.None}, or if a required library is not on the class path, which is
-     * logged.
+     * <p>It is a {@link NoStore} if the place is {@link StorePlace.None}, or if a required library is not on the class
+     * path, which is logged.
      */
     public static TableStore at(StorePlace place) {
         if (place instanceof StorePlace.None) {

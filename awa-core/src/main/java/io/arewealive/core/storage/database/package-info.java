@@ -1,4 +1,7 @@
-/** Copies nodes, changes and events to a database for SQL queries, through JPA. The replicated log remains authoritative. */
+/**
+ * Copies nodes, changes and events to a database for SQL queries, through JPA. The replicated log remains
+ * authoritative.
+ */
 @NullMarked
 package io.arewealive.core.storage.database;
 

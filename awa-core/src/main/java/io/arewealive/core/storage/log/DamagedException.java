@@ -43,7 +43,9 @@ public final class DamagedException extends RuntimeException {
         return file;
     }
 
-    /** Returns the position of the damage in the file, as far as it can be determined; -1 if an entire file is missing. */
+    /**
+     * Returns the position of the damage in the file, as far as it can be determined; -1 if an entire file is missing.
+     */
     public long offset() {
         return offset;
     }

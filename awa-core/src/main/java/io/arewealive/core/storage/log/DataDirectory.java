@@ -38,11 +38,12 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Creates the directory if it does not exist, locks it, and increments the incarnation of this node.
      *
-     * <p>If there is a log, the new incarnation is stored only when the log has been opened ({@link #openLog}), so that a failed startup changes
-     * nothing.
+     * <p>If there is a log, the new incarnation is stored only when the log has been opened ({@link #openLog}), so that
+     * a failed startup changes nothing.
      *
      * @param clusterName the name for a new directory; an existing one keeps the name with which it was created
-     * @throws StartException if the directory cannot be written, is in use, or its identity is damaged; nothing remains locked
+     * @throws StartException if the directory cannot be written, is in use, or its identity is damaged; nothing remains
+     *     locked
      */
     public static DataDirectory open(Path directory, String clusterName) {
         return open(directory, clusterName, UnaryOperator.identity());
@@ -89,7 +90,9 @@ public final class DataDirectory implements AutoCloseable {
         return file.identity();
     }
 
-    /** Records that this node belongs to a cluster; durable when this returns. Fails if it belongs to a different one. */
+    /**
+     * Records that this node belongs to a cluster; durable when this returns. Fails if it belongs to a different one.
+     */
     public synchronized void joined(UUID clusterId) {
         Optional<UUID> known = file.identity().clusterId();
         if (known.isPresent() && !known.get().equals(clusterId)) {
@@ -116,8 +119,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Like {@link #beginEpoch}, for the node that starts the epoch with this snapshot. After a crash, the node has either its former log or
-     * the complete new one.
+     * Like {@link #beginEpoch}, for the node that starts the epoch with this snapshot. After a crash, the node has
+     * either its former log or the complete new one.
      */
     public synchronized void formCluster(UUID clusterId, Epoch epoch, SnapshotMeta meta, Bytes state) {
         try {
@@ -143,7 +146,10 @@ public final class DataDirectory implements AutoCloseable {
                 disk.name() + ": a log for epoch " + epoch.number() + " cannot be created: " + cause, cause);
     }
 
-    /** Adopts an id that was reserved for this node; durable when this returns. Only for a node that has never joined a cluster. */
+    /**
+     * Adopts an id that was reserved for this node; durable when this returns. Only for a node that has never joined a
+     * cluster.
+     */
     public synchronized void adopt(NodeId node) {
         if (file.identity().clusterId().isPresent()) {
             throw new IllegalStateException(
@@ -153,8 +159,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Stores the settings with which this node was started, for its next start; durable when this returns. Writes nothing if they are
-     * unchanged.
+     * Stores the settings with which this node was started, for its next start; durable when this returns. Writes
+     * nothing if they are unchanged.
      */
     public synchronized void started(Map<String, String> settings) throws IOException {
         if (path.isPresent() && !settings.equals(LastStart.read(path.get()))) {
@@ -162,7 +168,10 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns true if a running node has locked the directory. That node's own process must not call this method, because it would lose the lock. */
+    /**
+     * Returns true if a running node has locked the directory. That node's own process must not call this method,
+     * because it would lose the lock.
+     */
     public static boolean isInUse(Path directory) throws IOException {
         return DirectoryLock.isHeld(directory);
     }
@@ -203,8 +212,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Announces that the directory will be closed soon: the next instance that opens it waits instead of failing. Does not block, except for access
-     * to the lock file.
+     * Announces that the directory will be closed soon: the next instance that opens it waits instead of failing. Does
+     * not block, except for access to the lock file.
      */
     public void announceClose() throws IOException {
         if (lock.isPresent()) {
@@ -212,7 +221,9 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Closes the directory and the files of its log, and releases the lock. Idempotent. The empty lock files remain. */
+    /**
+     * Closes the directory and the files of its log, and releases the lock. Idempotent. The empty lock files remain.
+     */
     @Override
     public synchronized void close() throws IOException {
         try {

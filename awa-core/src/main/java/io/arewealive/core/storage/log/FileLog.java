@@ -200,7 +200,8 @@ public final class FileLog implements AutoCloseable {
     }
 
     /**
-     * Deletes the segments that contain only entries up to this index. Entries that the newest snapshot does not cover are never deleted.
+     * Deletes the segments that contain only entries up to this index. Entries that the newest snapshot does not cover
+     * are never deleted.
      */
     public void trim(long throughIndex) {
         requireUsable();

@@ -17,7 +17,10 @@ final class LogDirectories {
 
     private LogDirectories() {}
 
-    /** Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their directories. */
+    /**
+     * Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their
+     * directories.
+     */
     static Path of(Path directory, Epoch epoch) throws IOException {
         return Files.createDirectories(
                 directory.resolve(epoch.equals(Epoch.FIRST) ? FIRST : FIRST + "." + epoch.number()));

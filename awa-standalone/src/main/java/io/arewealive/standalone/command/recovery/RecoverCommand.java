@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Forces a node to continue after the permanent loss of the quorum. Works on the data directory of a stopped server. */
+/**
+ * Forces a node to continue after the permanent loss of the quorum. Works on the data directory of a stopped server.
+ */
 @Command(
         name = "recover",
         description =

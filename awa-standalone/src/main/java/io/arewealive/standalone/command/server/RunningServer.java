@@ -37,7 +37,10 @@ final class RunningServer {
 
     private static final String MEMORY = "memory";
 
-    /** How long to wait until the server has joined and knows its port. If joining takes longer, the configured port is announced. */
+    /**
+     * How long to wait until the server has joined and knows its port. If joining takes longer, the configured port is
+     * announced.
+     */
     private static final Duration JOIN_TIMEOUT = Duration.ofMillis(500);
 
     /** How long to wait for a first node, which checks for an existing cluster before it bootstraps a new one. */

@@ -3,7 +3,10 @@ package io.arewealive.http.page;
 import io.arewealive.text.Printable;
 import java.util.regex.Pattern;
 
-/** Builds an HTML element. All texts and attribute values are escaped; there is no way to add markup from a string. Not thread-safe. */
+/**
+ * Builds an HTML element. All texts and attribute values are escaped; there is no way to add markup from a string. Not
+ * thread-safe.
+ */
 final class Element {
 
     /**

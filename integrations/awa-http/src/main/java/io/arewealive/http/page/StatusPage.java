@@ -44,7 +44,9 @@ public final class StatusPage {
         this.pastReader = new PastReader(events);
     }
 
-    /** Returns the Content-Security-Policy, which permits nothing but the page's own style sheet, script and updates. */
+    /**
+     * Returns the Content-Security-Policy, which permits nothing but the page's own style sheet, script and updates.
+     */
     public String securityPolicy() {
         return securityPolicy;
     }

@@ -512,7 +512,10 @@ public final class CommandSubmissions implements MachinePart {
         p.clients.forEach(client -> replies.reply(client, outcome, index));
     }
 
-    /** Remembers commands with an unknown outcome. They may still be applied, so a repeated attempt must not report that nothing was written. */
+    /**
+     * Remembers commands with an unknown outcome. They may still be applied, so a repeated attempt must not report that
+     * nothing was written.
+     */
     private void trackUnresolved(CommandId id, boolean isUnresolved) {
         if (isUnresolved) {
             unresolved.add(id);

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Counts the disks that hold an applied entry, so that clients know what the loss of a disk would cost. If the cluster has a single voter, the
- * disk of an observer holds the second copy: replies wait for it while an observer is online and keeps up. Called from the node's loop only.
+ * Counts the disks that hold an applied entry, so that clients know what the loss of a disk would cost. If the cluster
+ * has a single voter, the disk of an observer holds the second copy: replies wait for it while an observer is online
+ * and keeps up. Called from the node's loop only.
  */
 final class DurableCopies {
 
@@ -21,7 +22,10 @@ final class DurableCopies {
     private static final int REQUIRED_COPIES = 2;
 
     private final MachineContext context;
-    /** Observers that did not confirm an entry in time, each with the index it must reach before replies wait for it again. */
+    /**
+     * Observers that did not confirm an entry in time, each with the index it must reach before replies wait for it
+     * again.
+     */
     private final Map<NodeId, Long> slowObservers = new HashMap<>();
 
     DurableCopies(MachineContext context) {

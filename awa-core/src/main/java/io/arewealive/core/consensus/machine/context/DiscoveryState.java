@@ -97,7 +97,10 @@ public final class DiscoveryState {
         isSilent = silent;
     }
 
-    /** Returns true if this node neither sends nor accepts messages, because its data directory may belong to another database. */
+    /**
+     * Returns true if this node neither sends nor accepts messages, because its data directory may belong to another
+     * database.
+     */
     public boolean isSilent() {
         return isSilent;
     }

@@ -50,7 +50,10 @@ public final class Epochs {
         return in.message().epoch().isAfter(context.epoch());
     }
 
-    /** Switches to a new epoch and discards all state of the previous one. The other parts of the machine must be reset as well. */
+    /**
+     * Switches to a new epoch and discards all state of the previous one. The other parts of the machine must be reset
+     * as well.
+     */
     public void begin(Epoch next) {
         if (context.raft().lastIndex() > 0) {
             reportLogSetAside(next);

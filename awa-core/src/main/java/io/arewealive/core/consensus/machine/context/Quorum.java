@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Determines whether this node can reach enough voters for a decision. For status and messages only, never for decisions. */
+/**
+ * Determines whether this node can reach enough voters for a decision. For status and messages only, never for
+ * decisions.
+ */
 public final class Quorum {
 
     private final MachineContext context;

@@ -27,7 +27,9 @@ public final class StatusChanges {
         hurry();
     }
 
-    /** Requests publication in this step and an update of the monitored nodes after rows of the node table were edited. */
+    /**
+     * Requests publication in this step and an update of the monitored nodes after rows of the node table were edited.
+     */
     public void tableEdited() {
         hurry();
         isTableEdited = true;

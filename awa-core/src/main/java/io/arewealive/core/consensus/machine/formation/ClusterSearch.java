@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds a cluster for a node that has none: it joins one ({@link Joining}), or bootstraps one alone ({@link FirstNode}) or together with a list of
- * nodes ({@link BootstrapConsensus}). Called from the node's loop only.
+ * Finds a cluster for a node that has none: it joins one ({@link Joining}), or bootstraps one alone ({@link FirstNode})
+ * or together with a list of nodes ({@link BootstrapConsensus}). Called from the node's loop only.
  */
 public final class ClusterSearch implements MachinePart {
     private final MachineContext context;

@@ -33,8 +33,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Registers this node in the discovery table, finds the other nodes there, and forms the cluster when {@link FormationRules} allow it. At
- * most one request is pending. Called from the node's loop only.
+ * Registers this node in the discovery table, finds the other nodes there, and forms the cluster when
+ * {@link FormationRules} allow it. At most one request is pending. Called from the node's loop only.
  */
 public final class DatabaseDiscovery implements MachinePart {
     private static final int RENEWALS_PER_TIMEOUT = 4;
@@ -181,7 +181,10 @@ public final class DatabaseDiscovery implements MachinePart {
         updatePermission();
     }
 
-    /** Restricts Raft as the table requires. Call before Raft processes the inputs of a step, because this process may have been paused. */
+    /**
+     * Restricts Raft as the table requires. Call before Raft processes the inputs of a step, because this process may
+     * have been paused.
+     */
     public void beginStep() {
         updatePermission();
         takeover.update();

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Checks at startup that the data directory fits the discovery table, and then keeps the {@link Lineage} of both up to date. A running node is not
- * checked again, because it has to refill a table that is restored or emptied. Called from the node's loop only.
+ * Checks at startup that the data directory fits the discovery table, and then keeps the {@link Lineage} of both up to
+ * date. A running node is not checked again, because it has to refill a table that is restored or emptied. Called from
+ * the node's loop only.
  */
 final class DirectoryLineage {
 
@@ -136,7 +137,10 @@ final class DirectoryLineage {
         return hasData() ? changeTo(wanted()) : Optional.empty();
     }
 
-    /** Like {@link #renewal}, for a node that begins a new epoch with the more up-to-date of its own log and the stored log. */
+    /**
+     * Like {@link #renewal}, for a node that begins a new epoch with the more up-to-date of its own log and the stored
+     * log.
+     */
     Optional<RowChange> claim() {
         Optional<LogPosition> end = isBehind()
                 ? view.log().map(LogOutline::end)

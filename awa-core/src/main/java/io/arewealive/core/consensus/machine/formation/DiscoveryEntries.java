@@ -186,7 +186,10 @@ final class DiscoveryEntries {
                 .orElseGet(() -> new ClusterEntry(unique, Epoch.FIRST, floor));
     }
 
-    /** Returns the changes that let this node form the cluster. They fail if a node that seemed gone has renewed its entry meanwhile. */
+    /**
+     * Returns the changes that let this node form the cluster. They fail if a node that seemed gone has renewed its
+     * entry meanwhile.
+     */
     List<RowChange> claim(ClusterEntry next, Duration timeout) {
         List<RowChange> changes = new ArrayList<>(deleteGone(node -> true));
         changes.add(put(next));

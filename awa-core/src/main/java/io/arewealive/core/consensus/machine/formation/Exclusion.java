@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Detects that this node is excluded: the discovery table shows active instances, but this process has never received a message from them. That is
- * the permanent state of instances that share only a database. Called from the node's loop only.
+ * Detects that this node is excluded: the discovery table shows active instances, but this process has never received a
+ * message from them. That is the permanent state of instances that share only a database. Called from the node's loop
+ * only.
  */
 final class Exclusion {
     /**

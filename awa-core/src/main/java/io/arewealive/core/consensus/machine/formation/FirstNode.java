@@ -36,7 +36,10 @@ final class FirstNode {
         }
     }
 
-    /** Extends the waiting period, because the peer may be a node of an existing cluster whose handshake is still in progress. */
+    /**
+     * Extends the waiting period, because the peer may be a node of an existing cluster whose handshake is still in
+     * progress.
+     */
     void connectionAccepted() {
         hasConnection = true;
     }

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Reports why this node has not joined a cluster yet: in the status, and in the log for operators who watch a server start. The log line appears
- * after some time and again when the reason changes. Called from the node's loop only.
+ * Reports why this node has not joined a cluster yet: in the status, and in the log for operators who watch a server
+ * start. The log line appears after some time and again when the reason changes. Called from the node's loop only.
  */
 public final class JoinStatus {
 

@@ -39,7 +39,10 @@ final class RestartedInstances {
     /** The processes whose rows this node has seen. They stay accepted if a restore reverts those rows. */
     private final Set<Start> registered = BoundedMap.set(MAX_SENDERS);
 
-    /** The nodes that can be checked, because their latest row has an incarnation. The rows of earlier versions have none. */
+    /**
+     * The nodes that can be checked, because their latest row has an incarnation. The rows of earlier versions have
+     * none.
+     */
     private final Set<NodeId> checkable = BoundedMap.set(MAX_SENDERS);
 
     /** The unregistered processes from which this node has received a message. */

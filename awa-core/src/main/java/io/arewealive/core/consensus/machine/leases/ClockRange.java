@@ -10,7 +10,10 @@ import java.util.Optional;
  */
 record ClockRange(long earliestMillis, long latestMillis) {
 
-    /** Returns the range, which includes the errors of the measurements; empty while the clock of a voter that may be running is unknown. */
+    /**
+     * Returns the range, which includes the errors of the measurements; empty while the clock of a voter that may be
+     * running is unknown.
+     */
     static Optional<ClockRange> of(MachineContext context) {
         long earliest = context.wallMillis();
         long latest = earliest;

@@ -231,7 +231,10 @@ public final class LeaseKeepAlives implements MachinePart {
         writeToLog(renewal);
     }
 
-    /** Writes the pending renewals to the log after a change of the role or the leader, because the previous leader may not reply. */
+    /**
+     * Writes the pending renewals to the log after a change of the role or the leader, because the previous leader may
+     * not reply.
+     */
     public void leaderChanged() {
         pending.values().forEach(this::failed);
         pending.clear();

@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Submits the time-dependent commands of the leader: that the delay of an alert has passed, that a node has stopped flapping, that a maintenance
- * window is over, and that the nodes are being monitored. Called from the node's loop only.
+ * Submits the time-dependent commands of the leader: that the delay of an alert has passed, that a node has stopped
+ * flapping, that a maintenance window is over, and that the nodes are being monitored. Called from the node's loop
+ * only.
  */
 public final class AlertTimers implements MachinePart {
 
@@ -127,7 +128,10 @@ public final class AlertTimers implements MachinePart {
         awaySince.keySet().retainAll(there);
     }
 
-    /** Updates the monitored nodes when maintenance windows change: a node that left during maintenance does not become offline. */
+    /**
+     * Updates the monitored nodes when maintenance windows change: a node that left during maintenance does not become
+     * offline.
+     */
     private void watchMaintenance() {
         Set<NodeId> now = new HashSet<>();
         for (Node node : context.state().table().view().nodes()) {

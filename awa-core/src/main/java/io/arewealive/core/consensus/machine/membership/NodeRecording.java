@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records the state and protocol version of each node in the log, and deletes ephemeral nodes that are gone. Runs on the
- * Raft leader.
+ * Records the state and protocol version of each node in the log, and deletes ephemeral nodes that are gone. Runs on
+ * the Raft leader.
  */
 final class NodeRecording {
 
@@ -121,7 +121,8 @@ final class NodeRecording {
     }
 
     /**
-     * Returns true if a node has left, is gone according to the discovery table, or has been offline for the retention time. This leader's monotonic clock measures the time, because wall clocks jump and differ between hosts.
+     * Returns true if a node has left, is gone according to the discovery table, or has been offline for the retention
+     * time. This leader's monotonic clock measures the time, because wall clocks jump and differ between hosts.
      */
     private boolean isExpired(NodeId node, NodeCondition standing) {
         if (standing.state() != NodeState.OFFLINE) {
@@ -154,7 +155,10 @@ final class NodeRecording {
         };
     }
 
-    /** Decides the state of a node that this leader has never heard from. A leader that has loaded the log from the database did not see the previous nodes stop, and may need to reuse the name of one of them. */
+    /**
+     * Decides the state of a node that this leader has never heard from. A leader that has loaded the log from the
+     * database did not see the previous nodes stop, and may need to reuse the name of one of them.
+     */
     private Optional<Command.FailureDecision> decideUnheard(Node node) {
         boolean isSuccessor = context.raft().membership().isOpen() && !context.isInTable();
         boolean isGone = context.raft().membership().usesDatabase()
@@ -173,7 +177,10 @@ final class NodeRecording {
                 : Optional.empty();
     }
 
-    /** Returns true if a node has stayed silent for too long since this leader learned of it. The timeout gives a node that has just joined time for its first heartbeat. */
+    /**
+     * Returns true if a node has stayed silent for too long since this leader learned of it. The timeout gives a node
+     * that has just joined time for its first heartbeat.
+     */
     private boolean isSilentTooLong(NodeId node) {
         long since = silentSince.computeIfAbsent(node, first -> context.nanos());
         return context.nanos() - since > FIRST_HEARTBEAT_TIMEOUT_NANOS;

@@ -36,8 +36,8 @@ public final class OwnRowUpdates {
     }
 
     /**
-     * Submits this node's entry if the table contains a different one. Waits until this node is synced, so that it compares with the current
-     * table.
+     * Submits this node's entry if the table contains a different one. Waits until this node is synced, so that it
+     * compares with the current table.
      */
     public void tick() {
         if (pendingCommand.isPresent() && !submissions.isPending(pendingCommand.get())) {

@@ -6,7 +6,10 @@ import io.arewealive.node.NodeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Remembers one submitted command for each node, so that the leader does not submit another one for that node too early. */
+/**
+ * Remembers one submitted command for each node, so that the leader does not submit another one for that node too
+ * early.
+ */
 final class PendingByNode {
 
     private final CommandSubmissions submissions;

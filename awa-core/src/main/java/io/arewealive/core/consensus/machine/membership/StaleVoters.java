@@ -44,7 +44,10 @@ public final class StaleVoters implements MachinePart {
 
     private static final long REPEAT_NANOS = Duration.ofMillis(500).toNanos();
 
-    /** The pause before a request is repeated. Messages to a process that has just started may be lost, because the route to it is not known yet. */
+    /**
+     * The pause before a request is repeated. Messages to a process that has just started may be lost, because the
+     * route to it is not known yet.
+     */
     private static final long ASK_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
     private final MachineContext context;

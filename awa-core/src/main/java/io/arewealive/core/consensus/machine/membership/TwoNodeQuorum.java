@@ -435,7 +435,10 @@ public final class TwoNodeQuorum implements MachinePart {
         context.emit(new Effect.QueryTieBreaker(lastRequest, context.state().clusterId(), write));
     }
 
-    /** Returns a problem of the tie-breaker that operators should know about. It is reported in advance, while everything still works. */
+    /**
+     * Returns a problem of the tie-breaker that operators should know about. It is reported in advance, while
+     * everything still works.
+     */
     public Optional<Problem> problem() {
         if (!isUsed()) {
             return Optional.empty();

@@ -133,7 +133,10 @@ final class VoterChanges {
         context.outbox().toRaft(new RaftInput.ChangeVoters(voterChangeToken, wanted, next.rule()));
     }
 
-    /** Submits a no-op command to advance the time in the log. Entries that change the voters contain no time, so their events use the time of the preceding command. */
+    /**
+     * Submits a no-op command to advance the time in the log. Entries that change the voters contain no time, so their
+     * events use the time of the preceding command.
+     */
     private void replicateTime() {
         if (pendingNoop.filter(submissions::isPending).isEmpty()) {
             pendingNoop = Optional.of(submit(new Command.Noop()));

@@ -10,12 +10,15 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Records the incarnation and applied index of each voter in the log. {@link StaleVoters} uses these records to detect a
- * voter that returns with an old copy of its data directory. Runs on the Raft leader.
+ * Records the incarnation and applied index of each voter in the log. {@link StaleVoters} uses these records to detect
+ * a voter that returns with an old copy of its data directory. Runs on the Raft leader.
  */
 final class VoterProgress {
 
-    /** The interval is less than a second, so that a progress record can accompany each write of a job that runs every second. */
+    /**
+     * The interval is less than a second, so that a progress record can accompany each write of a job that runs every
+     * second.
+     */
     private static final long PROGRESS_INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
 
     /** How long a due progress record waits for another command with which it can share a write. */
@@ -78,7 +81,10 @@ final class VoterProgress {
                 : staleVoters.received(voter);
     }
 
-    /** Records the progress of the voters if it is due and this step proposes other commands, so that both share one write to the disks and the database. */
+    /**
+     * Records the progress of the voters if it is due and this step proposes other commands, so that both share one
+     * write to the disks and the database.
+     */
     void accompanyCommands() {
         if (context.isLeader() && submissions.isProposing()) {
             recordProgressIfDueFor(0);

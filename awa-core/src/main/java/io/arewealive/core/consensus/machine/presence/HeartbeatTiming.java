@@ -10,8 +10,8 @@ import java.time.Duration;
 /**
  * Determines how often this node sends heartbeats, and how much longer than usual other nodes may be silent.
  *
- * <p>Heartbeats are most of the work of an idle node. The observers of a large cluster, on which no election depends, therefore send them half as
- * often. Called from the node's loop only.
+ * <p>Heartbeats are most of the work of an idle node. The observers of a large cluster, on which no election depends,
+ * therefore send them half as often. Called from the node's loop only.
  */
 final class HeartbeatTiming {
     private static final long MAX_CATCH_UP_NANOS = Duration.ofMinutes(1).toNanos();

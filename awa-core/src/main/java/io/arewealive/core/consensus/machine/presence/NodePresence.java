@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tracks which nodes are present, as observed by this node, and passes changes on to the replicated log and the event stream. Also sends this
- * node's heartbeats. Called from the node's loop only.
+ * Tracks which nodes are present, as observed by this node, and passes changes on to the replicated log and the event
+ * stream. Also sends this node's heartbeats. Called from the node's loop only.
  */
 public final class NodePresence implements MachinePart {
     /**
@@ -80,7 +80,9 @@ public final class NodePresence implements MachinePart {
         this.timing = new HeartbeatTiming(context);
     }
 
-    /** Returns when the next heartbeat is due: once this node has sent nothing to some node for a heartbeat interval. */
+    /**
+     * Returns when the next heartbeat is due: once this node has sent nothing to some node for a heartbeat interval.
+     */
     @Override
     public long deadlineNanos() {
         long now = context.nanos();

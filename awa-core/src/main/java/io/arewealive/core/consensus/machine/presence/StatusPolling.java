@@ -60,7 +60,10 @@ public final class StatusPolling implements MachinePart {
 
     private record Request(NodeId to, long sentNanos) {}
 
-    /** A status request to all nodes. It may take slightly longer than its timeout if this node itself was paused meanwhile. */
+    /**
+     * A status request to all nodes. It may take slightly longer than its timeout if this node itself was paused
+     * meanwhile.
+     */
     private record Round(long token, long beginNanos, long deadlineNanos, long delayAtStartNanos, Set<NodeId> awaited) {
 
         boolean wasListening(long nowNanos, long lateNanos) {

@@ -186,7 +186,10 @@ public final class DatabaseUpdates implements MachinePart {
         return !opened || busy;
     }
 
-    /** Detects a database that hangs and therefore reports no error. The request is not repeated, because it may still be executed. */
+    /**
+     * Detects a database that hangs and therefore reports no error. The request is not repeated, because it may still
+     * be executed.
+     */
     private void checkForHang() {
         if (problem.isEmpty() && context.clock().activeNanos() - requestedNanos >= HANG_TIMEOUT.toNanos()) {
             failed("it was asked to " + (opened ? "write" : "open") + " and has not answered for "

@@ -38,8 +38,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Runs the replicated log of this node: executes its effects, applies committed entries and schedules snapshots. Called from the node's loop
- * only.
+ * Runs the replicated log of this node: executes its effects, applies committed entries and schedules snapshots. Called
+ * from the node's loop only.
  */
 public final class Replication implements MachinePart {
 
@@ -108,7 +108,10 @@ public final class Replication implements MachinePart {
         trimmableIndex = recovered.snapshot().index();
     }
 
-    /** Starts over with this Raft machine and an empty log for a new epoch. Until the new log is open, no Raft input is processed. */
+    /**
+     * Starts over with this Raft machine and an empty log for a new epoch. Until the new log is open, no Raft input is
+     * processed.
+     */
     public void beginEpoch(RaftMachine machine) {
         raft = machine;
         diskStallDetector.begin();
@@ -375,7 +378,10 @@ public final class Replication implements MachinePart {
         }
     }
 
-    /** Decodes replicated data. A node that cannot read data of a newer version must not guess: it stops, and its files remain unchanged. */
+    /**
+     * Decodes replicated data. A node that cannot read data of a newer version must not guess: it stops, and its files
+     * remain unchanged.
+     */
     private static <T> T decode(String what, Supplier<T> decoder) {
         try {
             return decoder.get();

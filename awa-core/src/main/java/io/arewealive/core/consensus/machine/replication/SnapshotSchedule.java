@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Decides when a snapshot of this node's state is due: after a number of entries or bytes, or on request. Called from the node's loop only. */
+/**
+ * Decides when a snapshot of this node's state is due: after a number of entries or bytes, or on request. Called from
+ * the node's loop only.
+ */
 final class SnapshotSchedule {
 
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Suspends the JGroups view in a cluster of more than twenty nodes, because the coordinator of a view needs a connection to every member. The
- * channel then finds nodes at their addresses in the node table.
+ * Suspends the JGroups view in a cluster of more than twenty nodes, because the coordinator of a view needs a
+ * connection to every member. The channel then finds nodes at their addresses in the node table.
  *
- * <p>All nodes derive the decision from the log. It depends on the number of rows and not on the number of running nodes, so that failures do not
- * change it. Called from the node's loop only.
+ * <p>All nodes derive the decision from the log. It depends on the number of rows and not on the number of running
+ * nodes, so that failures do not change it. Called from the node's loop only.
  */
 final class ViewSuspension {
     /**

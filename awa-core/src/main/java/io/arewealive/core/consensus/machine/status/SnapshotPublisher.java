@@ -17,7 +17,9 @@ public final class SnapshotPublisher implements MachinePart {
     /** The publication interval for changes that are not urgent. */
     private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
-    /** The maximum age of a published snapshot while nothing changes: readers must see that this node is still running. */
+    /**
+     * The maximum age of a published snapshot while nothing changes: readers must see that this node is still running.
+     */
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final MachineContext context;

@@ -56,7 +56,9 @@ record Tiers(List<NodeId> voters, List<NodeId> observers, int firstTierSize) {
         return upstreams(observer, tier, loads);
     }
 
-    /** Returns the observers that pull from one of these nodes, each with its {@linkplain #upstreamsOf upstream nodes}. */
+    /**
+     * Returns the observers that pull from one of these nodes, each with its {@linkplain #upstreamsOf upstream nodes}.
+     */
     Map<NodeId, List<NodeId>> servedBy(Set<NodeId> nodes) {
         Map<NodeId, List<NodeId>> served = new LinkedHashMap<>();
         for (Tier tier = firstTier(); tier.start() < observers.size(); tier = next(tier)) {

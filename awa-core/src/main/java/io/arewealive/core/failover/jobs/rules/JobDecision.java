@@ -13,7 +13,10 @@ public sealed interface JobDecision {
 
     /** A write to the replicated store. It is applied only if the records on which it is based have not changed. */
     sealed interface Write extends JobDecision {
-        /** Identifies the write when its outcome is reported to {@link ScheduleRules#written}; 0 if the outcome is not needed. */
+        /**
+         * Identifies the write when its outcome is reported to {@link ScheduleRules#written}; 0 if the outcome is not
+         * needed.
+         */
         long number();
     }
 

@@ -99,7 +99,10 @@ public final class ScheduleRules {
         leadershipTiming = timing;
     }
 
-    /** Gives future runs the {@link #DEBUG_LEASE} by default, provided that this node is alone in the node table when it claims them. */
+    /**
+     * Gives future runs the {@link #DEBUG_LEASE} by default, provided that this node is alone in the node table when it
+     * claims them.
+     */
     public void allowForBreakpoints() {
         isDebugged = true;
     }

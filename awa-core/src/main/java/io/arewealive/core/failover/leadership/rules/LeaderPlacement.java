@@ -57,7 +57,9 @@ final class LeaderPlacement {
                 .toList();
     }
 
-    /** Returns whether a task or a driver on an available node needs the leadership. Then only such nodes are elected. */
+    /**
+     * Returns whether a task or a driver on an available node needs the leadership. Then only such nodes are elected.
+     */
     static boolean someoneHasWork(String name, ClusterSnapshot snapshot) {
         return someoneHasWork(snapshot.leadershipState(name).candidates(), snapshot);
     }

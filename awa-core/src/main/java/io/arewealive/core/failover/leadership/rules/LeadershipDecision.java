@@ -60,8 +60,8 @@ public sealed interface LeadershipDecision {
     record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements LeadershipDecision {}
 
     /**
-     * This node is no longer the leader. {@link LeadershipRules#stopped} must be called when everything on this node has been notified and
-     * has stopped.
+     * This node is no longer the leader. {@link LeadershipRules#stopped} must be called when everything on this node
+     * has been notified and has stopped.
      */
     record Stop(String name, long token, String why, boolean isResignation) implements LeadershipDecision {}
 }

@@ -48,7 +48,10 @@ import java.util.function.Supplier;
  */
 public final class LeadershipRules {
 
-    /** How long a node with a higher priority, or with less than its share of a group, must be available before this node hands over to it. */
+    /**
+     * How long a node with a higher priority, or with less than its share of a group, must be available before this
+     * node hands over to it.
+     */
     static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
 
     /** The maximum number of leases that one log entry renews. */

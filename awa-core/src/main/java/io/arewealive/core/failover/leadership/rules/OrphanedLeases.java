@@ -68,7 +68,9 @@ final class OrphanedLeases {
         return left;
     }
 
-    /** Records that the release of a lease was requested, so that it is not requested again for {@link #RETRY_NANOS}. */
+    /**
+     * Records that the release of a lease was requested, so that it is not requested again for {@link #RETRY_NANOS}.
+     */
     void handled(HeldLease held, long nowNanos) {
         handled.put(held.lease(), nowNanos);
     }

@@ -15,7 +15,10 @@ public final class Succession {
 
     private Succession() {}
 
-    /** Returns for each leadership the name of the node that would take over if its holder were lost now, if there is such a node. */
+    /**
+     * Returns for each leadership the name of the node that would take over if its holder were lost now, if there is
+     * such a node.
+     */
     public static Map<String, String> next(SortedMap<String, LeadershipState> states, Map<NodeId, ObservedNode> nodes) {
         Map<NodeId, Set<String>> byHolder = new TreeMap<>();
         states.forEach((name, state) -> state.held()
