@@ -134,7 +134,7 @@ record CoreRules(String root) {
             "status");
 
     /** The packages below {@code packages}. Each may use only those before it. */
-    private static final List<String> PACKAGES = List.of("records", "rules", "host");
+    private static final List<String> PACKAGES = List.of("records", "rules", "agents", "host");
 
     /** Packages without side effects: no I/O, threads, clock, random source or logging. */
     private static final Set<String> PURE = Set.of(
