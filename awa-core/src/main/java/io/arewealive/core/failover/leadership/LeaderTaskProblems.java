@@ -48,8 +48,7 @@ public final class LeaderTaskProblems {
                 failed.put(name, state.candidates());
             }
         });
-        // Skip this step unless a task has failed, because every status read passes here and the node table may be
-        // large.
+        // Skip this step unless a task has failed, because it scans the node table.
         if (!failed.isEmpty()) {
             var failures = new TaskFailureProblems(status);
             failed.forEach(failures::add);

@@ -53,6 +53,7 @@ public final class ServiceSection {
     private final Supplier<Instant> wall;
 
     private volatile CachedStatus last = NOTHING;
+    private volatile ScannedNodes scanned = new ScannedNodes(List.of(), 0, List.of());
 
     /**
      * Creates the section.
@@ -65,6 +66,9 @@ public final class ServiceSection {
 
     /** Everything that determines the displayed status of services, except for the time and actions. */
     private record StatusInput(RegistrySnapshot page, boolean quorum, NodeId viewer, List<RelevantNode> nodes) {}
+
+    /** The relevant properties of a node table in one second of wall-clock time. */
+    private record ScannedNodes(List<NodeStatus> source, long second, List<RelevantNode> nodes) {}
 
     /** The properties of a node that affect the status of services. */
     private record RelevantNode(
@@ -168,11 +172,7 @@ public final class ServiceSection {
             return sections;
         }
         Instant now = wall.get();
-        var input = new StatusInput(
-                page,
-                status.quorum(),
-                status.viewerId(),
-                status.nodes().stream().map(node -> RelevantNode.of(node, now)).toList());
+        var input = new StatusInput(page, status.quorum(), status.viewerId(), relevantNodes(status, now));
         CachedStatus rows = last;
         if (!rows.isValidFor(input, now) || !page.actions().isEmpty()) {
             rows = rows(input, page.actionsSnapshot(status, now), status);
@@ -182,6 +182,24 @@ public final class ServiceSection {
                 .with(Section.INSTANCES, rows.instances())
                 .with(Section.CHECKS, rows.checks())
                 .with(Section.ACTIONS, rows.actions());
+    }
+
+    /**
+     * Returns the relevant properties of all nodes. The node table is scanned at most once a second for each status. An
+     * unchanged result is the same list as before, which makes the comparison with the cached input fast.
+     */
+    @SuppressWarnings("ReferenceEquality") // comparing two node tables would scan them
+    private List<RelevantNode> relevantNodes(ClusterStatus status, Instant now) {
+        ScannedNodes known = scanned;
+        if (known.source() != status.nodes() || known.second() != now.getEpochSecond()) {
+            List<RelevantNode> nodes = status.nodes().stream()
+                    .map(node -> RelevantNode.of(node, now))
+                    .toList();
+            known = new ScannedNodes(
+                    status.nodes(), now.getEpochSecond(), nodes.equals(known.nodes()) ? known.nodes() : nodes);
+            scanned = known;
+        }
+        return known.nodes();
     }
 
     private static CachedStatus rows(StatusInput input, ActionsSnapshot actions, ClusterStatus status) {

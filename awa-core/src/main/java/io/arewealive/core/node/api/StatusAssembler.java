@@ -11,6 +11,7 @@ import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.JobSection;
 import io.arewealive.core.failover.jobs.LostJobs;
 import io.arewealive.core.failover.jobs.PacedJobs;
+import io.arewealive.core.failover.jobs.rules.JobSnapshot;
 import io.arewealive.core.failover.leadership.IdleHooks;
 import io.arewealive.core.failover.leadership.LeaderTaskProblems;
 import io.arewealive.core.failover.leadership.LeadershipView;
@@ -80,20 +81,19 @@ public final class StatusAssembler {
     private volatile Supplier<Map<String, String>> scheduleConflicts = Map::of;
     private volatile AssembledStatus last = new AssembledStatus(null, List.of(), null);
 
-    private volatile @Nullable Leaderships lastLeaderships;
-    private volatile @Nullable ShownStatus lastShown;
+    private final StatusCache<List<LeadershipStatus>> leadershipRows =
+            new StatusCache<>(StatusAssembler::leadershipRows);
+    private final StatusCache<List<Problem>> leaderProblems = new StatusCache<>(this::leaderProblems);
+    private final StatusCache<List<Problem>> orphanedLocks =
+            new StatusCache<>((now, status) -> OrphanedLocks.of(now, status, wording(status)));
+    private final StatusCache<JobSnapshot> jobSnapshots =
+            new StatusCache<>((now, status) -> JobEntries.snapshot(now, status, status.quorum()));
+    private final StatusCache<Long> clockOffsetMillis =
+            new StatusCache<>((now, status) -> MajorityClock.offsetMillis(status));
 
-    /**
-     * The cached result of {@link ShownProblems}, and its inputs. Callers rely on getting the same object while nothing
-     * changes.
-     */
-    private record ShownStatus(ClusterStatus observed, RecordSnapshot records, ClusterStatus shown) {}
-
-    /**
-     * The cached leadership rows, and their inputs. They are cached because predicting the successors takes longer than
-     * the rest of a status.
-     */
-    private record Leaderships(RecordSnapshot records, ClusterStatus status, List<LeadershipStatus> rows) {}
+    /** The status that callers get. They rely on getting the same object while nothing changes. */
+    private final StatusCache<ClusterStatus> shownStatus =
+            new StatusCache<>((now, observed) -> ShownProblems.of(observed, now));
 
     /**
      * A cached status before and after problems and sections were added, so that the same object is returned while
@@ -180,17 +180,10 @@ public final class StatusAssembler {
         return problems;
     }
 
-    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
     private ClusterStatus shown(ClusterStatus status, List<Problem> added) {
         Sections sections = sections(status, added, now -> jobs(now, forRecords(status)));
         ClusterStatus observed = assemble(status, added, sections);
-        RecordSnapshot now = records.snapshot();
-        ShownStatus known = lastShown;
-        if (known == null || known.observed() != observed || known.records() != now) {
-            known = new ShownStatus(observed, now, ShownProblems.of(observed, now));
-            lastShown = known;
-        }
-        return known.shown();
+        return shownStatus.get(records.snapshot(), observed);
     }
 
     private static Problem outdated(String viewer, Duration age) {
@@ -232,7 +225,7 @@ public final class StatusAssembler {
         added.addAll(JobProblems.ofConflicts(scheduleConflicts.get()));
         List<PackageStatus> packages =
                 part("packages", List.of(), added, () -> packages(now, leaderships, ofRecords, added));
-        added.addAll(part("locks", List.of(), added, () -> OrphanedLocks.of(now, ofRecords, wording)));
+        added.addAll(part("locks", List.of(), added, () -> orphanedLocks.get(now, ofRecords)));
         added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
         Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
         return jobs.section()
@@ -272,7 +265,7 @@ public final class StatusAssembler {
                 status.sections());
     }
 
-    @SuppressWarnings("ReferenceEquality") // see shown()
+    @SuppressWarnings("ReferenceEquality") // identity is sufficient, and comparing two statuses is slow
     private ClusterStatus assemble(ClusterStatus status, List<Problem> added, Sections sections) {
         if (added.isEmpty() && sections.equals(status.sections())) {
             return status;
@@ -320,21 +313,25 @@ public final class StatusAssembler {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // see shown()
     private List<LeadershipStatus> leaderships(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
-        Leaderships known = lastLeaderships;
-        if (known == null || known.records() != now || known.status() != status) {
-            LeadershipView view = WriteFailures.hasOutdatedRecords(status)
-                    ? LeadershipView.ofOutdated(now, status)
-                    : LeadershipView.of(now, status);
-            known = new Leaderships(now, status, ColocatedPackages.next(now, view.withNext()));
-            lastLeaderships = known;
-        }
-        List<LeadershipStatus> leaderships = known.rows();
+        List<LeadershipStatus> leaderships = leadershipRows.get(now, status);
         added.addAll(vacancies.problems(status, leaderships, PackageSection::isOfPackage, now, wording(status)));
-        added.addAll(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
-        added.addAll(IdleHooks.of(now, status));
+        added.addAll(leaderProblems.get(now, status));
         return leaderships;
+    }
+
+    private static List<LeadershipStatus> leadershipRows(RecordSnapshot now, ClusterStatus status) {
+        LeadershipView view = WriteFailures.hasOutdatedRecords(status)
+                ? LeadershipView.ofOutdated(now, status)
+                : LeadershipView.of(now, status);
+        return ColocatedPackages.next(now, view.withNext());
+    }
+
+    private List<Problem> leaderProblems(RecordSnapshot now, ClusterStatus status) {
+        List<Problem> problems =
+                new ArrayList<>(LeaderTaskProblems.of(now, status, PackageSection::isOfPackage, wording(status)));
+        problems.addAll(IdleHooks.of(now, status));
+        return problems;
     }
 
     private List<DriverStatus> drivers(List<Problem> added) {
@@ -345,7 +342,7 @@ public final class StatusAssembler {
 
     private PacedJobs.Result jobs(RecordSnapshot now, ClusterStatus status) {
         JobSection jobs = JobRecords.existIn(now)
-                ? JobSection.of(JobEntries.snapshot(now, status, status.quorum()), clusterTime(status))
+                ? JobSection.of(jobSnapshots.get(now, status), clusterTime(now, status))
                 : JobSection.EMPTY;
         return new PacedJobs.Result(jobs, JobProblems.of(jobs, now, lostJobs, wording(status)));
     }
@@ -355,13 +352,14 @@ public final class StatusAssembler {
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
         added.addAll(PackageProblems.of(packages, now, status, wording(status)));
         if (!packages.isEmpty()) {
-            added.addAll(RecentOverlaps.of(packages, snapshots.latest().clusterEvents(), added, clusterTime(status)));
+            added.addAll(
+                    RecentOverlaps.of(packages, snapshots.latest().clusterEvents(), added, clusterTime(now, status)));
         }
         return packages;
     }
 
-    private Instant clusterTime(ClusterStatus status) {
-        return wall.get().plusMillis(MajorityClock.offsetMillis(status));
+    private Instant clusterTime(RecordSnapshot now, ClusterStatus status) {
+        return wall.get().plusMillis(clockOffsetMillis.get(now, status));
     }
 
     private Sections withServices(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
