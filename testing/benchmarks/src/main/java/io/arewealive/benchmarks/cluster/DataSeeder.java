@@ -65,6 +65,17 @@ public final class DataSeeder {
                         i -> awa.nodes().add("node-" + i, "127.1.0.1", 7800).orElseThrow()));
     }
 
+    /** Acquires a lock that stays held for a day, also after the node that acquired it has stopped. */
+    public static void acquireLock(BenchmarkContext context, AwaServerProcess server, String profile)
+            throws IOException, InterruptedException {
+        seed(
+                context,
+                server,
+                profile,
+                Map.of(),
+                awa -> awa.failover().tryLock("held", Duration.ofDays(1)).orElseThrow());
+    }
+
     /** Writes this many keys with values of 64 bytes. */
     public static void writeKeys(BenchmarkContext context, AwaServerProcess server, String profile, int keys)
             throws IOException, InterruptedException {

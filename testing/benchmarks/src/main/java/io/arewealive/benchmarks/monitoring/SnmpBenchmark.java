@@ -10,9 +10,11 @@ import io.arewealive.benchmarks.harness.LoopbackPorts;
 import io.arewealive.benchmarks.harness.Wait;
 import io.arewealive.benchmarks.report.BenchmarkReport;
 import io.arewealive.benchmarks.report.MeasurementNames;
+import io.arewealive.status.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +88,26 @@ public final class SnmpBenchmark {
             measure(MeasurementNames.V2C, SnmpClient::v2c, agents);
             measure(MeasurementNames.V3, SnmpClient::v3, agents);
             measureCheckCommand(port);
+
+            restartWithWork(server);
+            measure(MeasurementNames.V3_WITH_WORK, SnmpClient::v3, agents);
         }
+    }
+
+    /** Restarts the server with a service and a lock, because the status of both depends on the whole node table. */
+    private void restartWithWork(AwaServerProcess server) throws IOException, InterruptedException {
+        server.stop();
+        DataSeeder.acquireLock(context, server, "default");
+        Files.writeString(
+                server.directory().resolve("awa.properties"),
+                "awa.services.self.probe=tcp\nawa.services.self.port=" + server.port() + "\n",
+                StandardOpenOption.APPEND);
+        server.start();
+        AwaCluster.awaitOnline(server);
+        Wait.until(
+                "the service",
+                POLL_INTERVAL,
+                () -> !server.remote().status().sections().of(Section.SERVICES).isEmpty());
     }
 
     private static void configure(AwaServerProcess server, int port) throws IOException {

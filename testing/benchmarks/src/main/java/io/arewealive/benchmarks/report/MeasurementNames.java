@@ -93,6 +93,7 @@ public final class MeasurementNames {
     public static final String CHECK_AWA = "check_awa, wall time, v3 authPriv";
     public static final String V2C = "v2c";
     public static final String V3 = "v3 authPriv";
+    public static final String V3_WITH_WORK = "v3 authPriv, with a service and a lock";
 
     private MeasurementNames() {}
 }
