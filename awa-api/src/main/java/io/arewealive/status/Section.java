@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * A list in the cluster status other than the node list, such as the jobs or the packages. Every section appears in
- * {@code awa status}, JSON, MBeans and messages between nodes.
+ * JSON, MBeans and messages between nodes.
  *
  * @param <T> the type of its rows
  */
