@@ -7,8 +7,8 @@ import io.arewealive.core.base.wire.WireReader;
 public final class AuthorCodec {
 
     /**
-     * The maximum size of an author that earlier versions stored. It may exceed the limit of {@link
-     * Cluster#requireAuthor}.
+     * The maximum size of a stored author, in bytes. Earlier versions stored authors up to this size, so a stored
+     * author may exceed the limit of {@link Cluster#requireAuthor}.
      */
     private static final int MAX_BYTES = 128 * 3;
 

@@ -415,8 +415,9 @@ public final class JGroupsChannel implements Channel {
             if (isNewNode) {
                 NodeAddress.of(address).ifPresent(addressBook::discovered);
             }
-            // Greet a non-member that has already sent frames. It may have asked for the cluster id before this node
-            // knew its physical address and could reply.
+            // Send a greeting to a non-member that has already sent frames. The non-member may have asked for the
+            // cluster id earlier, when this node could not reply because it did not know the non-member's physical
+            // address.
             boolean mayHaveAsked = hasCluster() && addressBook.isUnknown(address);
             boolean mayAdmit = !hasCluster() && link.isConnected(address);
             if (mayHaveAsked || mayAdmit) {
@@ -439,9 +440,12 @@ public final class JGroupsChannel implements Channel {
         }
 
         /**
-         * Sends a greeting to the view members that are not identified yet. In a small cluster, the greeting also opens
-         * a connection to each member, so that a closed connection can reveal that the peer has died; only one node of
-         * each pair connects. In a large cluster, connections are opened on demand.
+         * Sends a greeting, which is a frame that only introduces this node, to the view members whose node id is not
+         * known yet.
+         *
+         * <p>In a small cluster, greetings also open a connection between each pair of members, so that a closed
+         * connection can reveal that a process has exited. Only one node of each pair sends that greeting. In a large
+         * cluster, connections are opened on demand.
          */
         private void greet() {
             List<Address> due;

@@ -54,7 +54,7 @@ final class JoiningChannel extends JChannel {
         lock.lock();
         try {
             if (state == State.CONNECTING) {
-                _connect(new Event(Event.CONNECT, cluster_name)); // the first view makes the state CONNECTED
+                _connect(new Event(Event.CONNECT, cluster_name)); // the first view sets the state to CONNECTED
             }
         } finally {
             lock.unlock();

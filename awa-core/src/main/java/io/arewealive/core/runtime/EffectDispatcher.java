@@ -113,7 +113,7 @@ public final class EffectDispatcher implements Consumer<Effect> {
             channel.setSuspectedNodes(suspected.nodes());
         } else if (effect instanceof Effect.SetPeers peers) {
             channel.setPeers(peers.addresses());
-            channel.join(); // join only now, because the peer addresses were not known before
+            channel.join(); // The channel can look for the cluster only now that it has the peer addresses.
         } else if (effect instanceof Effect.SetMemberAddresses members) {
             channel.setMemberAddresses(members.addresses(), members.suspendsView());
         } else if (effect instanceof Effect.Dial dial) {
@@ -167,10 +167,11 @@ public final class EffectDispatcher implements Consumer<Effect> {
     }
 
     /**
-     * Returns a more accurate log message for an event about a gap in monitoring, or empty for any other event. The
-     * event's stored text claims that there was no leader since the last monitoring record. After a restart, however,
-     * the cluster may have worked for up to a minute beyond that record. The stored text itself must not change,
-     * because it is replicated state.
+     * Returns a more accurate log message for an event about a gap in monitoring, or empty for any other event.
+     *
+     * <p>The event's stored text claims that there was no leader since the log last recorded that nodes were monitored.
+     * That record is written only once a minute, so a cluster that was then stopped may have worked for up to a minute
+     * longer. Only the log message is corrected, because the stored text is replicated state and must not change.
      */
     private static Optional<String> describeMonitoringGap(Event event) {
         Optional<Instant> from = EventTimes.detail(event, "from");

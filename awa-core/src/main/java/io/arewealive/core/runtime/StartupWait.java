@@ -88,9 +88,11 @@ public final class StartupWait {
     }
 
     /**
-     * Returns true if this is the first use of a command id that was created before the commit index was known, and the
-     * startup limit has not passed. A long-running cluster mistakes a command with such an id for a retry whose outcome
-     * it has forgotten. The caller may then retry with a new id.
+     * Returns true if the caller may retry a command with a new id. That is the case if the id was created before this
+     * node knew the commit index, this is the first use of the id, and the startup limit has not passed.
+     *
+     * <p>The retry is needed because such an id contains the log index 0. A long-running cluster therefore mistakes the
+     * command for a late retry whose outcome it has forgotten.
      */
     public boolean takeEarlyId(CommandId id) {
         return id.logIndex().orElse(1) == 0 && earlyIds.remove(id) && nanos.getAsLong() - limitNanos < 0;

@@ -38,7 +38,8 @@ public record NoFollowFile(BasicFileAttributes attributes, SeekableByteChannel c
     }
 
     /**
-     * Opens a file for reading. Only directories whose parent is writable by other users need to be listable.
+     * Opens a file for reading. A directory on the path needs list permission only if other users can write to its
+     * parent.
      *
      * @param root a real path that other users cannot replace
      * @param file the real path of a file below the root

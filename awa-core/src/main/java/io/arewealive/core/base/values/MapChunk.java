@@ -34,7 +34,7 @@ final class MapChunk<V> {
         return keys[index];
     }
 
-    @SuppressWarnings("unchecked") // only with() adds values
+    @SuppressWarnings("unchecked") // with() adds only values of type V
     private V value(int index) {
         return (V) values[index];
     }

@@ -60,8 +60,8 @@ public final class Protocol {
     public static final int DATABASE_QUORUM = 12;
 
     /**
-     * From this version on, the lease of a leadership can change its duration, and nodes report the settings of their
-     * release.
+     * From this version on, the lease of a leadership can change its duration, and nodes report the cluster-wide
+     * settings that their release of the application configures.
      */
     public static final int LEASE_CHANGES = 13;
 
@@ -72,8 +72,8 @@ public final class Protocol {
     public static final int LONG_LEASES = 15;
 
     /**
-     * From this version on, the Raft leader stores the open alerts for receivers, and each node stores the problems
-     * that only it knows.
+     * From this version on, the Raft leader stores the open alerts that are sent to alert receivers. Each node also
+     * stores the problems that no other node knows of.
      */
     public static final int ALERTS = 16;
 

@@ -213,7 +213,10 @@ public final class BootstrapConsensus {
         return takeEffects();
     }
 
-    /** Handles the confirmation that the promise is on disk up to this write, and returns the resulting effects. */
+    /**
+     * Handles the confirmation that all writes of the promise, up to the given write number, are on disk. Returns the
+     * resulting effects.
+     */
     public List<Effect> promiseStored(long write) {
         durableWrite = write;
         sendDurableReplies();
@@ -302,7 +305,7 @@ public final class BootstrapConsensus {
         highestRound++;
         var ballots = new BootstrapBallot(new Ballot(highestRound, self), quorum());
         attempt = Optional.of(ballots);
-        // The other nodes are asked only after the ballot is on this node's disk.
+        // Ask only this node's own acceptor for now. The other nodes are asked after the ballot is on this node's disk.
         receive(self, place.orElseThrow(), new Prepare(ballots.ballot()));
     }
 

@@ -10,8 +10,8 @@ public enum DirectoryFit {
     /** The directory and the table have the same history, as far as that can be determined. */
     FITS,
     /**
-     * The table's log is more up to date than the directory's log, and is therefore not replaced. However, the two logs
-     * may conflict.
+     * The table's log is more up to date than the directory's log, so the table keeps its log. The two logs may still
+     * conflict.
      */
     STALE,
     /** The directory's log was continued elsewhere, so using the directory would destroy writes in the table. */

@@ -25,8 +25,8 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
      * Returns the reason why this node must wait, or empty if it may form the cluster.
      *
      * @param voters the voters according to this node's log
-     * @param usesDatabase whether the database is in the quorum. If so, claiming a new epoch also stops the previous
-     *     epoch in the database, and needs no consent from an operator
+     * @param usesDatabase whether the database is in the quorum. If so, this node needs no consent from an operator to
+     *     claim a new epoch, and the claim also stops the previous epoch in the database
      */
     public Optional<Obstacle> obstacle(DiscoveryView view, InstanceEntry own, Membership voters, boolean usesDatabase) {
         List<InstanceEntry> others = view.instances()

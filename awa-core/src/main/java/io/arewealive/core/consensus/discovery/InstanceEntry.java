@@ -93,9 +93,11 @@ public record InstanceEntry(
     }
 
     /**
-     * Returns the row change that clears the quorum flag in the row of a stopping permanent node. The change is needed
-     * only if the node was the last leader and other instances are registered. The row of a permanent node stays in the
-     * table. With the flag still set, an instance that cannot reach the node would mistake the shutdown for a pause.
+     * Returns the row change that clears the quorum flag in the row of a stopping permanent node. Returns empty unless
+     * the node was the last leader and other instances are registered.
+     *
+     * <p>The row of a permanent node stays in the table after a shutdown. If the row still reported a quorum, an
+     * instance that cannot reach the node would assume that the node has only paused.
      */
     public static Optional<RowChange> resignation(List<DiscoveryRow> rows, NodeId node) {
         boolean wasLeader = DiscoveryRow.find(rows, LogCodec.HEAD)

@@ -90,8 +90,9 @@ public final class LogCodec {
     }
 
     /**
-     * Returns true if the rows of a cluster contain this head, and the head's owner is the only registered instance.
-     * This is the condition of {@link io.arewealive.core.consensus.raft.LogWrite#checkOf}.
+     * Returns true if the rows of a cluster contain this log head, and the node that owns the head is the only
+     * registered instance. This decides whether a {@linkplain io.arewealive.core.consensus.raft.LogWrite#checkOf check
+     * without a write} succeeds.
      */
     public static boolean passesCheck(Collection<DiscoveryRow> rows, LogHead head) {
         return rows.contains(rowOf(head))

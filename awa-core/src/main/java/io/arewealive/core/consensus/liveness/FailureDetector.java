@@ -96,7 +96,7 @@ public final class FailureDetector {
             Peer peer = peers.get(id);
             if (peer != null && monitored.add(id) && peer.isExpected()) {
                 peers.put(id, peer.silentFrom(now.nanos() + graceNanos));
-                allowanceNanos.remove(id); // the allowance dates from an earlier contact
+                allowanceNanos.remove(id); // the extra silence was allowed during an earlier contact
                 added.add(id);
             }
         }
@@ -191,8 +191,9 @@ public final class FailureDetector {
     /**
      * Handles a message from a node.
      *
-     * @param proof whether the message is a reply to a request from this node. Other messages may have been in transit
-     *     when the connection closed, so just after a close they do not prove that the node is alive
+     * @param proof whether the message is a reply to a request from this node, which proves that the sender is alive.
+     *     Just after the sender's connection has closed, other messages prove nothing, because they may have been sent
+     *     before the close
      */
     public List<Transition> received(NodeId id, long incarnation, boolean proof, Now now) {
         Peer peer = peers.get(id);
@@ -344,9 +345,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Returns true if a message is a late arrival from an earlier incarnation of a node whose later incarnation was
-     * heard recently. If the later incarnation has gone silent, the message instead comes from an older copy of the
-     * data directory that has replaced it.
+     * Returns true if a message is a late arrival from before the peer's restart. That is assumed if the message has an
+     * earlier incarnation than the peer's latest one, and the latest incarnation was heard recently. If the latest
+     * incarnation has gone silent, the message is not late: the peer now runs on an older copy of its data directory.
      */
     private static boolean isOvertaken(Peer peer, long incarnation, Now now) {
         return incarnation < peer.incarnation() && now.nanos() - peer.lastHeartbeatNanos() < OVERTAKEN_NANOS;

@@ -519,7 +519,10 @@ public final class NodeMachine {
         }
     }
 
-    /** Enters a cluster whose log exists only in the database. No member is running that could admit this node. */
+    /**
+     * Joins the cluster and epoch that a log head names, without a join request. The cluster's log exists only in the
+     * database, and no member is running that could admit this node.
+     */
     private void takeOver(LogHead head) {
         if (!context.member().inCluster()) {
             context.member().admitted();

@@ -9,10 +9,15 @@ import java.util.Optional;
  * for it. Every write is conditional on the {@link LogHead} that this node knows, so an outdated head only causes a
  * delay. At most one write is pending. The rules are in docs/development/database-quorum.md.
  *
- * <p>Each response updates the {@link Contact}. A write with a known result sets {@code CURRENT}. A write with an
- * unknown result sets {@code UNWRITABLE}, or {@code DOWN} if reads fail too. A read sets {@code CURRENT} or {@code
- * DOWN}, except on the leader or during a write: there, a read can only cast doubt on the known head, or switch between
- * {@code UNWRITABLE} and {@code DOWN}.
+ * <p>Each response from the database updates the {@link Contact} state:
+ *
+ * <ul>
+ *   <li>A write with a known result sets {@code CURRENT}.
+ *   <li>A write with an unknown result sets {@code UNWRITABLE}, or {@code DOWN} if reads fail too.
+ *   <li>A read normally sets {@code CURRENT} or {@code DOWN}.
+ *   <li>On the leader or during a write, a read can only set {@code DOUBTED}, or switch between {@code UNWRITABLE} and
+ *       {@code DOWN}.
+ * </ul>
  */
 final class DatabaseVoter {
     private static final int MAX_TERM_STEP = 1_000;
@@ -83,8 +88,8 @@ final class DatabaseVoter {
     }
 
     /**
-     * Returns true if both writes and reads fail. Only reads are retried in this state, because a connection pool
-     * validates a connection only after it has been idle.
+     * Returns true if both writes and reads fail. In this state, reads are retried but writes are not. That lets the
+     * connection become idle, and a connection pool validates a connection only after it has been idle.
      */
     boolean isDown() {
         return contact == Contact.DOWN;
@@ -174,9 +179,9 @@ final class DatabaseVoter {
     }
 
     /**
-     * Returns true if this node may take the database's vote from the latest leader: the node followed that leader
-     * within the last election timeout, and its log is up to date enough. With this restriction, a partition causes at
-     * most one leader change.
+     * Returns true if this node may take over the database's vote from the latest leader. This node must have followed
+     * that leader within the last election timeout, and this node's log must be up to date enough. With these
+     * conditions, a partition causes at most one leader change.
      */
     boolean maySucceed() {
         return term() <= followedTerm && replica.now - followedAt < replica.timingNanos.electionMax() && acceptsLog();
@@ -243,8 +248,9 @@ final class DatabaseVoter {
     }
 
     /**
-     * Returns the term for this node's next campaign. A restored database must not vote twice in the same term, so
-     * terms are derived from the clock. While the terms are ahead of the clock, they increase by random steps.
+     * Returns the term for this node's next campaign. Terms are derived from the clock, because a database that was
+     * restored has forgotten its votes and must not vote twice in the same term. If the latest term is already ahead of
+     * the clock, the term increases by a random step instead.
      */
     long nextTerm() {
         if (hasVotedAhead()) {

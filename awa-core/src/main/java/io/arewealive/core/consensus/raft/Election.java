@@ -249,8 +249,8 @@ final class Election {
     }
 
     /**
-     * Lets a rival candidate go first by postponing or abandoning this node's own pre-vote. This affects only one
-     * round, because the rival may be unable to reach a majority.
+     * Lets a rival candidate go first by postponing or abandoning this node's own pre-vote. This node yields for only
+     * one round, because the rival may be unable to reach a majority.
      */
     private void giveWay(NodeId rival, RaftMessage.PreVote message) {
         hasRival = true;
@@ -341,9 +341,11 @@ final class Election {
     }
 
     /**
-     * Returns true if this node needs the given voter's consent before it uses the database's vote. The database may
-     * have lost commits without anyone noticing, so a voter with a longer log must get the chance to become the leader
-     * first. That chance expires after an election timeout, unless the database is known to have lost data.
+     * Returns true if this node must get the given voter's support before it uses the database's vote.
+     *
+     * <p>The database may have lost commits without anyone noticing, and the voter may still have them. A voter with a
+     * longer log must therefore get the chance to become the leader first. This node waits for the voter for at most an
+     * election timeout, or indefinitely if the database is known to have lost data.
      */
     private boolean mayKnowMore(NodeId voter) {
         boolean mayAnswer =

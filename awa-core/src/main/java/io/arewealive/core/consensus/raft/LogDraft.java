@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Builds the next write to the database. A draft to which nothing is added only takes the database's vote for a term.
+ * Builds the next write to the database. If nothing is added to the draft, the write only obtains the database's vote
+ * for a term.
  */
 final class LogDraft {
     /**
@@ -33,8 +34,8 @@ final class LogDraft {
     private static final int MAX_TAIL_CONTENT = 32 << 10;
 
     /**
-     * The largest batch that is compressed into the tail. A larger batch goes into a block, which leaves the work to
-     * the thread that writes blocks.
+     * The largest batch of entries that is compressed into the tail. A larger batch goes into a block instead, so that
+     * the thread that writes blocks does the compression.
      */
     private static final int MAX_COMPRESSED_BATCH = 4 << 10;
 

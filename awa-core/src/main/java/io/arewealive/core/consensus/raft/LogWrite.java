@@ -8,9 +8,9 @@ import java.util.Map;
  */
 public record LogWrite(long expectedRevision, LogHead head, Map<LogBlock.Key, LogBlock> blocks) {
     /**
-     * Returns a request that only checks the head and writes nothing. The check counts as applied if the database has
-     * this head and the head's owner is the only registered instance. Any other instance needs real writes to see that
-     * there is a leader.
+     * Returns a request that only checks the head and writes nothing. The check succeeds, like an applied write, if the
+     * database has this head and the head's owner is the only registered instance. It fails once another instance has
+     * registered, because that instance needs real writes to see that there is a leader.
      */
     public static LogWrite checkOf(LogHead head) {
         return new LogWrite(head.revision(), head, Map.of());

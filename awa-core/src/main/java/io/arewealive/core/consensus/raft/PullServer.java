@@ -9,13 +9,22 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Serves the nodes that pull committed entries with long polls. A pull is answered immediately if there are new
- * entries. Otherwise it is answered when an entry is committed, the leader changes or the pull has waited long enough.
- * Only committed entries are sent, so any node can serve pulls, including an observer.
+ * Sends committed log entries to the nodes that pull them from this node with long polls. Only committed entries are
+ * sent, so any node can serve pulls, including an observer.
  *
- * <p>An idle pull receives routine entries (lease renewals) only when enough of them have accumulated or another entry
- * follows. The reply to an idle pull mainly confirms that there is still a leader. An observer forwards this
- * confirmation as soon as it arrives, so that its age does not grow with each hop.
+ * <p>A pull is answered immediately if there are new entries for it. Otherwise the pull is held until new entries are
+ * committed, the leader changes, or the maximum waiting time has passed. Which entries trigger a reply depends on the
+ * {@linkplain Pull.Mode mode} that the pulling node has chosen:
+ *
+ * <ul>
+ *   <li>An <em>eager</em> pull is answered as soon as any entry is committed.
+ *   <li>An <em>idle</em> pull comes from a node that is not waiting for any entry. Routine entries (lease renewals) are
+ *       withheld from it until enough of them have accumulated, or until an entry of another kind is committed.
+ * </ul>
+ *
+ * <p>The reply to an idle pull mainly confirms that there is still a leader: it states how long ago a leader was last
+ * heard. When an observer receives such a confirmation, it immediately answers the idle pulls that are waiting on it.
+ * Otherwise the confirmation would be delayed at each observer that passes it on.
  */
 final class PullServer {
 
@@ -78,8 +87,8 @@ final class PullServer {
     }
 
     /**
-     * Returns true if entries were released so recently that the next idle pull may still lack them. Such a pull must
-     * be handled immediately instead of waiting in the mailbox.
+     * Returns true if entries were released to idle pulls so recently that the sender of the next idle pull may still
+     * lack them. Such a pull must be handled immediately instead of waiting in the mailbox.
      */
     boolean expectsLaggingPulls() {
         return replica.now < idleUntil && replica.now - releasedAt < replica.timingNanos.idleWaitMin();
@@ -136,12 +145,12 @@ final class PullServer {
     }
 
     /**
-     * Returns how long an idle pull must have waited to be answered in this step. An observer answers immediately when
-     * it has learned of a new contact with the leader.
+     * Returns how long an idle pull must have waited to be answered in this step. On an observer, the result is 0 if
+     * the observer has just learned that the leader was heard more recently than it last reported.
      *
-     * <p>A contact counts as new only if it is at least a heartbeat interval later than the previous contact. Transit
-     * time makes the same contact appear later with each hop, so observers that pull from each other would otherwise
-     * keep mistaking it for a new contact.
+     * <p>The time of the last contact with the leader counts as more recent only if it has advanced by at least a
+     * heartbeat interval. Transit time makes the same contact appear slightly later with each hop. Without this
+     * minimum, observers that pull from each other would keep mistaking the same contact for a new one.
      */
     private long idleWait(long leaderAge) {
         if (replica.role != RaftRole.OBSERVER) {

@@ -21,7 +21,8 @@ final class Puller {
 
     /**
      * How many times this node polls a preferred upstream node that knows no leader before it switches to another node.
-     * The polls last as long as an election, so that an election does not make all observers switch to the voters.
+     * Together, these polls last as long as an election, so that an election does not make all observers switch to the
+     * voters.
      */
     private static final int ELECTION_POLLS = 8;
 
@@ -78,7 +79,8 @@ final class Puller {
     }
 
     /**
-     * Switches to eager pulls for a while, because a client that waits for an entry is likely to send further requests.
+     * Called when a client on this node is waiting for an entry. Pulls all entries without delay for a while, because
+     * the client is likely to send further requests.
      */
     void entriesAwaited() {
         eagerUntil = replica.now + replica.timingNanos.electionMax();
@@ -167,9 +169,11 @@ final class Puller {
     }
 
     /**
-     * Returns true if this node must report its log position to the leader now. With few voters, writes wait until an
-     * observer has them on disk, so all progress is reported. Otherwise the position only has to be accurate enough for
-     * a promotion to voter, which saves the leader a message per observer and entry.
+     * Returns true if this node must report its log position to the leader now.
+     *
+     * <p>With few voters, this node reports all progress, because writes wait until an observer has them on disk.
+     * Otherwise this node reports only larger steps, which saves the leader a message per observer and entry. The
+     * leader then needs the position only to decide whether this node can become a voter.
      */
     private boolean isPositionDue() {
         long progress = replica.durableCommit() - reportedIndex;

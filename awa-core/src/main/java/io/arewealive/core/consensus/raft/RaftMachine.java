@@ -51,7 +51,8 @@ public final class RaftMachine {
     /**
      * Creates the machine from the state recovered from disk.
      *
-     * @param isRoutine tests whether idle observers may receive an entry late
+     * @param isRoutine tests whether an entry, such as a lease renewal, may be sent late to observers that are not
+     *     waiting for any entry
      * @param random the source of random timeouts and choices
      */
     public RaftMachine(
@@ -101,8 +102,8 @@ public final class RaftMachine {
     }
 
     /**
-     * Returns true if replies from voters or idle pulls may need an immediate reaction. In an idle cluster, this is
-     * false.
+     * Returns true if incoming messages may need an immediate reaction: the leader is waiting for replies from voters,
+     * or an observer may be about to pull entries that it lacks. In an idle cluster, this is false.
      */
     public boolean awaitsMessages() {
         return (leadership.isPresent() && leadership.get().awaitsReplies()) || pullServer.expectsLaggingPulls();

@@ -32,8 +32,9 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
     }
 
     /**
-     * Returns the minimum time that an idle pull waits on a voter. After this time, the voter answers the pull the next
-     * time its loop runs, which happens with each heartbeat.
+     * Returns the minimum time for which a voter holds a long poll in
+     * {@linkplain RaftMessage.Pull.Mode#IDLE idle mode}. After this time, the voter answers the poll the next time its
+     * loop runs, which happens with each heartbeat.
      */
     long idleWaitMin() {
         return pullWait * 6 / 5;
@@ -44,7 +45,11 @@ record TimingNanos(long heartbeat, long electionMin, long electionMax, long jitt
         return 2 * pullWait;
     }
 
-    /** Returns the reply timeout of an idle pull. It leaves enough of {@code electionMax} to ask another node. */
+    /**
+     * Returns how long this node waits for the reply to a long poll in
+     * {@linkplain RaftMessage.Pull.Mode#IDLE idle mode}. The timeout is short enough that this node can still ask
+     * another node within {@code electionMax}.
+     */
     long idleTimeout() {
         return idleWaitMax() + probeTimeout();
     }

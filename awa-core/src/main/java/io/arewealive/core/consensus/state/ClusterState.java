@@ -529,8 +529,12 @@ public final class ClusterState {
     }
 
     /**
-     * Writes the snapshot parts that were added after the first version. An empty part is omitted, so that nodes that
-     * do not support it can read the snapshot. A part gets content only from a command that all nodes support.
+     * Writes the optional parts of a snapshot, which were added after the first version of the format: the protocol
+     * versions of the nodes, and the nodes with an independent maintenance window.
+     *
+     * <p>A node that does not know a part cannot read a snapshot that contains it, so an empty part is omitted. This
+     * keeps snapshots readable during an upgrade, because a part stays empty until all nodes support the feature that
+     * fills it.
      */
     private static void writeOptionalParts(WireWriter out, Map<NodeId, Integer> protocols, List<NodeId> independent) {
         if (!protocols.isEmpty()) {

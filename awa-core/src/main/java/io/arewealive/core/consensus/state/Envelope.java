@@ -38,8 +38,10 @@ public record Envelope(CommandId id, long timeMillis, String author, Command com
 
     /**
      * Returns an envelope in which {@link #since} is set. If it is not set yet, it is taken from the log index in the
-     * command id. If the id has no index, {@code committed} is used instead. That is safe because only a node's own
-     * commands have such ids, and those commands are never submitted twice.
+     * command id, or from {@code committed} if the id contains no index.
+     *
+     * <p>Using {@code committed} is safe, because only the commands that a node submits on its own behalf have ids
+     * without an index, and those commands are never submitted twice.
      */
     public Envelope since(long committed) {
         return since >= 0

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the arrivals and departures of instances from the cluster events.
  *
- * <p>The node table alone is misleading when an instance returns under its old id and stops soon afterward. That is
- * usually a failed restart after a crash, so the instance still counts as lost. However, the process may only have been
- * hung, and never restarted. Such a process publishes an event when it stops, so that it does not count as lost
- * ({@link #survivalOf}).
+ * <p>The node table alone is misleading when a lost instance returns under its old id and stops soon afterward. That is
+ * usually a crash followed by a failed restart, so the instance still counts as lost. However, the process may instead
+ * have hung, recovered and then stopped normally. Such a process publishes an event when it stops
+ * ({@link #survivalOf}), so that it does not count as lost.
  */
 public final class TurnoverHistory {
 

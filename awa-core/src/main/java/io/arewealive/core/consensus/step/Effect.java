@@ -156,8 +156,8 @@ public sealed interface Effect {
     record CommandDone(long token, Outcome outcome) implements Effect {}
 
     /**
-     * Reports the index up to which the log is known to be committed. The index is 0 while this node does not know how
-     * far the other nodes are.
+     * Reports the index up to which the log is known to be committed. The index is 0 until this node has caught up with
+     * the other nodes.
      */
     record CommittedIndex(long logIndex) implements Effect {}
 

@@ -14,9 +14,12 @@ import org.jgroups.PhysicalAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the addresses at which nodes have been seen, and selects the former members that are contacted several
- * times per second. A node that has lost its data and is started as the first node knows no addresses. It learns of its
- * cluster only from these contacts, and waits for them before it bootstraps a new cluster. Thread-safe.
+ * Remembers the addresses at which nodes have been seen, and selects the former members that this node contacts several
+ * times per second.
+ *
+ * <p>These contacts matter when a former member has lost its data and is started as the first node. That member knows
+ * no addresses, so only an incoming contact can tell it that its cluster exists. It waits for such a contact before it
+ * bootstraps a new cluster. Thread-safe.
  */
 final class AbsentNodes {
 

@@ -61,8 +61,9 @@ public final class OwnAddresses {
     }
 
     /**
-     * Returns whether the address may belong to this node. A host usually has one address per family; a second one that
-     * does not belong to this node belongs to another host.
+     * Returns whether one of the addresses to which a name resolves may belong to this node. A host usually has one
+     * address per family (IPv4 or IPv6). If the name has several addresses of the same family, any address that is not
+     * this node's own is therefore assumed to belong to another host.
      */
     private boolean mayBeHere(IpAddress place, List<IpAddress> all) {
         boolean only = all.stream()

@@ -45,11 +45,15 @@ import org.jspecify.annotations.Nullable;
  * delays another: host names are resolved on pool threads, and the transport has a queue for each destination. A search
  * completes early when each address has responded or is unreachable.
  *
- * <p>The traffic of an idle cluster grows at most linearly with the number of nodes. Only some searches contact a
- * member of the view, to detect that it has a different view. They contact just one random member, preferably one that
- * is already connected. A starting node asks a few addresses first, and the rest only if none of them responds. Of the
- * addresses in a response, only the coordinator is forwarded to the merge protocol, because that protocol sends a
- * message to each address it receives, and only coordinators merge.
+ * <p>The following rules ensure that the traffic of an idle cluster grows at most linearly with the number of nodes:
+ *
+ * <ul>
+ *   <li>Members of the view are contacted only to detect that they have a different view. Only some searches do so, and
+ *       they contact just one random member, preferably one that is already connected.
+ *   <li>A starting node asks a few addresses first, and the rest only if none of them responds.
+ *   <li>Of the addresses in a response, only the coordinator's address is forwarded to the merge protocol. That
+ *       protocol sends a message to each address that it receives, and only coordinators merge.
+ * </ul>
  */
 public final class PeerDiscovery extends Discovery {
 

@@ -47,8 +47,9 @@ public final class TableRoutes {
      * Creates empty routes.
      *
      * @param lookups resolves host names
-     * @param duplicateWait applies if the node table lists a different address for this node. This node then contacts
-     *     only that address for this long at first. If this node is a copy, the original node answers from there
+     * @param duplicateWait how long this node initially contacts only its own address in the node table, if that
+     *     address differs from its actual address. If this node runs on a copy of a data directory, the original node
+     *     answers from that address
      */
     public TableRoutes(
             NodeId self, HostResolver resolver, Executor lookups, LongSupplier nanos, Duration duplicateWait) {

@@ -16,8 +16,8 @@ final class KeyFileWatch {
     static final int INTERVAL_SECONDS = 1;
 
     /**
-     * Uses the project's root logger name, because the launcher shows only warnings for this package, to hide the
-     * messages of JGroups.
+     * Uses the project's root logger name instead of this package's name. The launcher hides the messages of JGroups by
+     * showing only warnings for this package, which would also hide this class's other messages.
      */
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 

@@ -176,9 +176,11 @@ final class NodeServer {
     }
 
     /**
-     * Closes the server and all connections once the peers have read the last packets, waiting about {@code millis} at
-     * most. The wait is needed because a peer that writes to a closed connection loses the data that it has not read
-     * yet. That peer would then mistake a graceful leave for a crash.
+     * Closes the server and all connections once the peers have read the last packets. Waits for about {@code millis}
+     * at most.
+     *
+     * <p>Without the wait, a peer might write to a connection that this node has already closed, and would then lose
+     * the packets that it has not read yet. That peer would mistake a graceful leave for a crash.
      */
     void closeWhenRead(long millis) {
         closed = true;

@@ -10,9 +10,10 @@ import org.jgroups.util.ThreadPool;
 import org.jgroups.util.TimeScheduler3;
 
 /**
- * The timer of a channel. While the membership is stable, the timer rests: it runs the periodic tasks of JGroups rarely
- * and all at once. Retransmission, discovery and merging then have nothing to do, and their wake-ups would take a sixth
- * of an idle node's CPU time. One-time tasks are never delayed. Thread-safe.
+ * The timer of a channel. While the membership is stable, the timer rests, which means that it runs the periodic tasks
+ * of JGroups rarely and all at once. Those tasks (retransmission, discovery and merging) have nothing to do in a stable
+ * cluster, and at their normal intervals they would take a sixth of an idle node's CPU time. One-time tasks are never
+ * delayed. Thread-safe.
  */
 final class RestingTimer extends TimeScheduler3 {
 

@@ -39,9 +39,11 @@ public final class KeyHistory {
     private volatile Consumer<List<KvChange>> lockListener = changes -> {};
 
     /**
-     * Sets a callback for changes of AWA's own keys. Lock keys are excluded, because no failover rule reacts to them.
-     * The callback also runs after every few thousand other changes, so that the listener reads the history before
-     * older changes are dropped from it. The callback runs on the loop thread, and must return immediately.
+     * Sets a callback for changes of AWA's own keys. The callback runs on the loop thread, and must return immediately.
+     *
+     * <p>Changes of lock keys do not trigger the callback, because no failover rule reacts to them. However, the
+     * callback also runs after every few thousand changes of other keys, so that the listener reads the history before
+     * older changes are dropped from it.
      */
     public void setOwnKeyListener(Runnable call) {
         ownKeyListener = call;

@@ -347,7 +347,10 @@ public final class CommandSubmissions implements MachinePart {
         }
     }
 
-    /** Completes a command that was applied on this node, or delays the reply until a second disk holds the entry. */
+    /**
+     * Completes a command that was applied on this node. If the command's entry still needs a copy on a second disk,
+     * delays the reply until that copy exists.
+     */
     private void applyOrAwaitCopy(PendingCommand p, Outcome outcome, long index) {
         if (p.leaderReply.filter(done -> awaitingCopy.get(done.index()) == p).isPresent()) {
             // Ignore the duplicate entry of a command that was sent twice and is already waiting for its second copy.
@@ -513,8 +516,8 @@ public final class CommandSubmissions implements MachinePart {
     }
 
     /**
-     * Remembers commands with an unknown outcome. They may still be applied, so a repeated attempt must not report that
-     * nothing was written.
+     * Records whether the outcome of a command is unknown. Such a command may still be applied. If a client submits it
+     * again and that attempt fails, the reply must therefore not claim that nothing was written.
      */
     private void trackUnresolved(CommandId id, boolean isUnresolved) {
         if (isUnresolved) {

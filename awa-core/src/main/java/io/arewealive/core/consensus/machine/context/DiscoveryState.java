@@ -54,8 +54,8 @@ public final class DiscoveryState {
     }
 
     /**
-     * Records a lower bound on the timeout in this node's row. The bound must hold whether or not a pending write is
-     * applied.
+     * Records a lower bound on the silence timeout in this node's row of the discovery table. If a write to the row is
+     * pending, the bound must hold for both the old and the new value.
      */
     public void timeoutPublished(Duration timeout) {
         publishedTimeout = Optional.of(timeout);
@@ -194,9 +194,9 @@ public final class DiscoveryState {
     }
 
     /**
-     * Returns true if the network channel must wait for the addresses of the peers. Without them it would create a
-     * JGroups view of its own, and merging views is slow. The channel also waits while this node {@linkplain #isSilent
-     * is silent}.
+     * Returns true if the network channel must not look for other nodes yet. The channel waits for the addresses of the
+     * peers, because without them it would create a JGroups view of its own, and merging views is slow. The channel
+     * also waits while this node {@linkplain #isSilent is silent}.
      */
     public boolean awaitsAddresses() {
         return awaitsAddresses || isSilent;

@@ -226,8 +226,8 @@ public final class MachineContext {
     }
 
     /**
-     * Returns the {@link Wording} that chooses the text of remedies in messages. The text depends on the configured
-     * remedy style and on whether this node currently has a quorum.
+     * Returns the {@link Wording} that phrases the advice in messages for operators. The advice depends on the
+     * configured style for naming operations, and on whether this node currently has a quorum.
      */
     public Wording wording() {
         return new Wording(setup.remedyStyle(), raft().quorum());
@@ -267,9 +267,10 @@ public final class MachineContext {
     }
 
     /**
-     * Returns the leader, if a leader is known and not known to be lost. A voter forgets a lost leader when it starts
-     * an election. An observer starts no elections and keeps the id, so without a quorum this method also checks that
-     * the leader is online.
+     * Returns the Raft leader, or empty if the leader is unknown or known to be lost.
+     *
+     * <p>A voter forgets a lost leader when it starts an election. An observer starts no elections, and so keeps the id
+     * of a lost leader. On an observer without a quorum, this method therefore also checks that the leader is online.
      */
     public Optional<NodeId> leader() {
         boolean isOutdated = raft.role() == RaftRole.OBSERVER && !raft.quorum();
@@ -289,8 +290,8 @@ public final class MachineContext {
     }
 
     /**
-     * Returns the nodes that this node observes as offline, although they are online according to the log. The list is
-     * empty if this node was merely paused, because a pause says nothing about the other nodes.
+     * Returns the nodes that this node observes as offline, although they are online according to the log. A pause of
+     * this node adds no node to the list, because the pause says nothing about the other nodes.
      */
     public List<NodeId> lostOnlyHere() {
         return liveness().in(NodeState.OFFLINE).stream()

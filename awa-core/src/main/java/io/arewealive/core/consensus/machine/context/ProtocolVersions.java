@@ -28,9 +28,9 @@ public final class ProtocolVersions {
     }
 
     /**
-     * Returns true if a node is known to run a protocol version older than the given version. A node is known to run
-     * {@link Protocol#FIRST} only if it has reported that version itself, because in the log that value also means "not
-     * recorded yet".
+     * Returns true if a node is known to run a protocol version older than the given version. In the log,
+     * {@link Protocol#FIRST} also means "not recorded yet". That version therefore counts as known only if the node has
+     * reported it itself.
      */
     public boolean isKnownToLack(NodeId id, int version) {
         int known = of(id);

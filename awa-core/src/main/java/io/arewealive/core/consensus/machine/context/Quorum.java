@@ -24,9 +24,10 @@ public final class Quorum {
     }
 
     /**
-     * Returns true if the status should show a quorum. This follows Raft, except that a leader also needs enough voters
-     * that are online according to its failure detector. Raft waits more than twice as long before the leader steps
-     * down, to avoid unnecessary leader changes.
+     * Returns true if the status should show a quorum. Raft must report a quorum, and on the leader, enough voters must
+     * also be online according to the failure detector. The second condition shows a lost quorum sooner: to avoid
+     * unnecessary leader changes, Raft waits more than twice as long as the failure detector before the leader steps
+     * down.
      */
     public boolean isPresent() {
         return context.raft().quorum() && (!context.isLeader() || isReachable());

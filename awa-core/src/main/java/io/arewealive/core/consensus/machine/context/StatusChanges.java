@@ -28,7 +28,8 @@ public final class StatusChanges {
     }
 
     /**
-     * Requests publication in this step and an update of the monitored nodes after rows of the node table were edited.
+     * Records that rows of the node table were edited. The status is then published in this step, and the set of
+     * monitored nodes is updated.
      */
     public void tableEdited() {
         hurry();
@@ -48,8 +49,8 @@ public final class StatusChanges {
     }
 
     /**
-     * Records a change that affects only the rows of the given nodes and the parts of the status outside the rows. The
-     * collection may be empty.
+     * Records a status change that leaves the rows of all nodes other than the given nodes unchanged. The parts of the
+     * status outside the rows may have changed too. The collection may be empty.
      */
     public void addRows(Collection<NodeId> nodes) {
         isPresent = true;

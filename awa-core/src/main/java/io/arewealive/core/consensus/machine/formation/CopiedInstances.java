@@ -49,9 +49,10 @@ final class CopiedInstances {
     }
 
     /**
-     * Returns true if a message must be ignored. A rejected join request is answered with the reason.
+     * Returns true if a message must be ignored. If the message is a join request, this method also tells the sender
+     * why it is rejected.
      *
-     * @param isStrict whether to ignore all members that have not registered since their restart
+     * @param isStrict whether to ignore every member that has not registered in the discovery table since its restart
      */
     boolean rejects(Input.Received in, boolean isStrict) {
         if (!context.raft().membership().usesDatabase() && !view.hasLog()) {

@@ -154,7 +154,7 @@ public final class DatabaseDiscovery implements MachinePart {
     @Override
     public void resetForEpoch() {
         takeover.resetForEpoch();
-        dropClaim(); // Drop any claim to form the cluster, because the log that it was based on is gone.
+        dropClaim(); // Abandon any attempt to form the cluster, because that attempt used the previous epoch's log.
     }
 
     /**
@@ -338,15 +338,16 @@ public final class DatabaseDiscovery implements MachinePart {
         } else {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
-        // If the table shows this node's claim, form the cluster, even if the reply to the claim was lost.
+        // Form the cluster if the table contains the cluster entry that this node tried to write. The write has then
+        // succeeded, even if its reply was lost.
         if (claimed.isPresent() && claimed.equals(view.cluster()) && !entries.isForeign()) {
             isForming = true;
             replication.pause();
             context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
             dropClaim();
         } else if (context.isSynced() && claimedLog.isPresent()) {
-            // Drop the claim to form the cluster, because the cluster works again. If the pending claim still reaches
-            // the database, the cluster is formed once more.
+            // Abandon the attempt to form the cluster, because the cluster works again. If the pending write of the
+            // cluster entry still reaches the database, the cluster is formed once more.
             dropClaim();
         }
     }

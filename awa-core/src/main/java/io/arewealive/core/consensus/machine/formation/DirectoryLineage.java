@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Checks at startup that the data directory fits the discovery table, and then keeps the {@link Lineage} of both up to
- * date. A running node is not checked again, because it has to refill a table that is restored or emptied. Called from
- * the node's loop only.
+ * Checks at startup that the data directory may be used with the discovery table, and then keeps the {@link Lineage} of
+ * both up to date. The check is not repeated on a running node, because a running node has to refill a table that was
+ * restored or emptied. Called from the node's loop only.
  */
 final class DirectoryLineage {
 
@@ -70,8 +70,8 @@ final class DirectoryLineage {
     }
 
     /**
-     * Called when a request to the discovery table returns a result against which the data directory cannot be checked.
-     * If the directory is still unchecked, this node contacts its peers anyway, because they may need this node to work
+     * Handles a result from the discovery table that does not allow checking the data directory. If the directory is
+     * still unchecked, this node now contacts its peers anyway, because the peers may need this node in order to work
      * without the database.
      */
     void skipCheck() {
@@ -138,8 +138,8 @@ final class DirectoryLineage {
     }
 
     /**
-     * Like {@link #renewal}, for a node that begins a new epoch with the more up-to-date of its own log and the stored
-     * log.
+     * Like {@link #renewal}, for a node that begins a new epoch. The lineage also records where the previous epoch's
+     * log ended. That log is this node's own log or the log in the database, whichever is more up to date.
      */
     Optional<RowChange> claim() {
         Optional<LogPosition> end = isBehind()

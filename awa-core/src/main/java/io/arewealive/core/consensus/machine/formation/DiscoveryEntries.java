@@ -134,8 +134,10 @@ final class DiscoveryEntries {
     }
 
     /**
-     * Returns the changes that renew the entry of this node. When a node with data registers, it also rewrites the
-     * cluster entry. This makes a concurrent {@link #claim} fail if the claiming node has not seen this node yet.
+     * Returns the changes that renew this node's entry in the discovery table.
+     *
+     * <p>When a node with data registers, it also rewrites the cluster entry. Another node may be trying to form the
+     * cluster at the same time without having seen this node. The rewrite makes that node's {@link #claim} fail.
      */
     List<RowChange> renewal(InstanceEntry own) {
         List<RowChange> changes = new ArrayList<>(List.of(put(own)));
@@ -174,8 +176,8 @@ final class DiscoveryEntries {
     ClusterEntry nextCluster() {
         UUID unique = BootstrapConsensus.newClusterId(random);
         long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.wallMillis()));
-        // Keep the recorded stop time only if no node has left its row behind, because such a node may have worked
-        // after that time.
+        // Keep the recorded stop time only if every node that is gone has deleted its row. A node that did not stop
+        // cleanly may have worked after the recorded time.
         boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
         return view.cluster()
                 .map(stored -> new ClusterEntry(

@@ -3,8 +3,9 @@ package io.arewealive.core.consensus.machine.formation;
 import java.time.Duration;
 
 /**
- * The time after which a silent node counts as gone, which is derived from the lease duration. A shorter timeout takes
- * effect only after the previous timeout has elapsed, because holders rely on their existing leases until those expire.
+ * The time after which a silent node counts as gone. It is derived from the lease duration. When the timeout is
+ * shortened, the previous timeout still applies until it has elapsed once, because lease holders rely on their existing
+ * leases until those leases expire.
  */
 final class DiscoveryTimeout {
 

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Detects that this node is excluded: the discovery table shows active instances, but this process has never received a
- * message from them. That is the permanent state of instances that share only a database. Called from the node's loop
- * only.
+ * Detects that this node cannot reach the running cluster: the discovery table shows active instances, but this process
+ * has never received a message from them. Instances that share a database but cannot connect to each other stay in this
+ * state permanently. Called from the node's loop only.
  */
 final class Exclusion {
     /**
@@ -131,8 +131,9 @@ final class Exclusion {
     }
 
     /**
-     * Returns true if an unreachable active instance has an alert receiver. This node then leaves the alert to the
-     * cluster, because only the cluster can resolve the alert after this instance stops.
+     * Returns true if an active instance that this node cannot reach has an alert receiver. This node then raises no
+     * alert about being unable to join, and leaves that alert to the cluster. Only the cluster can resolve the alert
+     * after this node has stopped.
      */
     private boolean isReportedByCluster() {
         return unreachable(WATCH_TIME).stream().anyMatch(InstanceEntry::hasReceivers);

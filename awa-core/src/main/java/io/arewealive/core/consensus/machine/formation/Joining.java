@@ -72,8 +72,10 @@ final class Joining {
 
     /**
      * Records that a node belongs to a cluster, and sends the next join request to that member, unless another member
-     * is already being asked. A pending request to a node without a cluster is not awaited, because such a node cannot
-     * admit this node. Such requests occur at the first startup of a cluster, for example.
+     * is already being asked.
+     *
+     * <p>This node may be waiting for a reply from a node that has no cluster, for example at the first startup of a
+     * cluster. It stops waiting for that reply, because a node without a cluster cannot admit it.
      */
     void memberReached(NodeId member) {
         if (!context.topology().view().contains(member)) {

@@ -48,8 +48,9 @@ final class LogTakeover {
     private boolean hasSeenPlainLog;
 
     /**
-     * When the table first showed this node's row. A leader's silence counts only from this time, because until then
-     * the leader may have believed that it was alone, and so written nothing.
+     * When this node first saw its own row in the discovery table. A leader's silence counts only from this time.
+     * Before that, the leader may have believed that it was the only instance, and an idle leader that is alone does
+     * not write to the database.
      */
     private OptionalLong registeredNanos = OptionalLong.empty();
 
@@ -143,8 +144,8 @@ final class LogTakeover {
         if (!isAbandoned
                 && head.filter(each -> each.log().isOpen() && isOnlyWatched(each))
                         .isPresent()) {
-            // Postpone a new epoch. If the unreachable leader stays silent, this node can then take over the log within
-            // the current epoch.
+            // Postpone a new epoch, because the leader that this node cannot reach may only have paused. If that leader
+            // stays silent, this node can take over the log within the current epoch.
             view.clusterActive(context.nanos());
         }
         boolean isOpen = isAbandoned
@@ -179,9 +180,11 @@ final class LogTakeover {
     }
 
     /**
-     * Returns true if the stored log is abandoned: the leader that owns it has not written for too long, has no row, or
-     * is this node itself. Time before this node lost its quorum does not count as silence, because a leader may start
-     * to write regularly only once it misses a voter.
+     * Returns true if no leader uses the log in the database anymore. That is the case if the leader that owns the log
+     * has not written for too long, has no row in the discovery table, or is this node itself.
+     *
+     * <p>The leader's silence counts only from the time at which this node lost its quorum, because a leader may start
+     * to write regularly only once a voter is missing.
      */
     private boolean isAbandoned(LogHead head, long sentNanos) {
         long silence = Math.min(

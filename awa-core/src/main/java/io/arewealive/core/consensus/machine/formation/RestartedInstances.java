@@ -21,10 +21,12 @@ import java.util.Set;
  * Recognizes members that were restarted with another database, so that they can neither take over this cluster nor
  * work in it.
  *
- * <p>A process reports when it has registered in its discovery table, and it registers before it campaigns or begins an
- * epoch. If this node's table still lacks the row of that process afterwards, the process uses another table. A
- * restarted member that has not registered anywhere is accepted, because it may be unable to reach the database, but
- * this node takes no log entries from it. Called from the node's loop only.
+ * <p>A member reports to its peers when it has registered in its discovery table. It also always registers before it
+ * campaigns or begins an epoch. If this node's table still lacks the member's row after any of these signs, the member
+ * uses another table.
+ *
+ * <p>A restarted member that has not registered anywhere is accepted, because it may just be unable to reach the
+ * database. However, this node takes no log entries from that member. Called from the node's loop only.
  */
 final class RestartedInstances {
 
@@ -75,7 +77,7 @@ final class RestartedInstances {
     /**
      * Returns true if a message must be ignored.
      *
-     * @param isStrict whether even a member that only follows must be registered
+     * @param isStrict whether to ignore an unregistered member even if it only follows the leader
      */
     boolean rejects(Input.Received in, boolean isStrict) {
         var sender = new Start(in.from(), in.incarnation());

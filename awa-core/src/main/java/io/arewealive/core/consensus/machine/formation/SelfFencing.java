@@ -10,11 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Detects that another node may be about to continue without this node, in a cluster that recovers automatically.
+ * Detects that another node may be about to continue without this node, in a cluster that recovers automatically. This
+ * node must then fence itself, which means that it stops its work.
  *
- * <p>The other node waits until it has had no sign of this node for the whole timeout, neither in the database nor on
- * the network. This node fences itself after half of the timeout, which leaves the other half for its leases to expire.
- * Called from the node's loop only.
+ * <p>The other node continues only after it has had no sign of this node for the whole discovery timeout, neither in
+ * the database nor on the network. This node fences itself after half of that timeout, which leaves the other half for
+ * this node's leases to expire. Called from the node's loop only.
  */
 final class SelfFencing {
     private final MachineContext context;

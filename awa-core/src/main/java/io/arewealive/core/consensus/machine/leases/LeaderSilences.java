@@ -11,11 +11,12 @@ import java.util.Map;
 
 /**
  * Lets a new Raft leader determine the latest time at which an earlier leader may have confirmed a lease keep-alive.
+ * Keep-alives are not in the log, so each voter reports, with its vote, how long ago it last heard from a leader.
  *
- * <p>A leader confirms a keep-alive only after a quorum has received a later heartbeat. Any quorum of the new term
- * includes a node from that earlier quorum. Each voter therefore reports, with its vote, how long ago it last heard
- * from a leader. The result also holds if the voters have been replaced since the keep-alive, because the new leader
- * has then itself received the entry that replaced them. Called from the node's loop only.
+ * <p>These reports are sufficient. A leader confirms a keep-alive only after a quorum has received a later heartbeat,
+ * and any quorum of the new term includes a node from that earlier quorum. If the voters have been replaced since the
+ * keep-alive, the result still holds, because the new leader has then itself received the entry that replaced them.
+ * Called from the node's loop only.
  */
 public final class LeaderSilences {
 
@@ -66,9 +67,9 @@ public final class LeaderSilences {
         long now = context.nanos();
         long own = now - context.raft().lastReplicationNanos();
         Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
-        // Determine the silence to count for the database. Under the DATABASE rule it is 0, because the database may
-        // have confirmed a keep-alive at any time. Under the WHEEL rule it equals this node's own silence, because a
-        // keep-alive needs all voters.
+        // The database sends no report, so determine how long ago it may have last heard from a leader. If the database
+        // alone is the quorum, assume 0, because it may have confirmed a keep-alive at any time. Under the WHEEL rule,
+        // use this node's own value, because a keep-alive then needs all voters.
         long ofDatabase = context.raft().membership().has(QuorumRule.DATABASE) ? 0 : own;
         Map<NodeId, Long> known = Map.of(context.self(), own, Membership.DATABASE, ofDatabase);
         long ofQuorum = context.raft()

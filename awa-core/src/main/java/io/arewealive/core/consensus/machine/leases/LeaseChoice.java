@@ -18,11 +18,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Chooses between the configured lease and a long lease. The long lease is for a node that has too little CPU time to
- * renew the configured lease reliably.
+ * Chooses between the configured lease duration and a longer one. The long lease is for a node that has too little CPU
+ * time to renew the configured lease reliably.
  *
- * <p>Self-fencing relies on a timeout of three leases. With a discovery table, the long lease therefore applies only
- * while this node's row states such a timeout, which all nodes honor. Called from the node's loop only.
+ * <p>Self-fencing requires a discovery timeout of three lease durations. With a discovery table, the long lease
+ * therefore applies only while this node's row states a timeout of three long leases. All nodes honor the timeout in
+ * that row. Called from the node's loop only.
  */
 public final class LeaseChoice {
     /** With a CPU limit of at most this many cores, the long lease applies even before any delay has been observed. */

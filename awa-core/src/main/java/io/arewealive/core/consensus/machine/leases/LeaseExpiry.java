@@ -20,16 +20,17 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /**
- * Expires leases that were not renewed in time. Only the Raft leader does so.
+ * Expires leases that were not renewed in time. Only the Raft leader does so, with a command in the log. The command
+ * has no effect if a renewal precedes it in the log. {@link LockExpiry} may expire the lease of a lock earlier.
  *
- * <p>A lease runs from when its grant or renewal was applied on this node, plus a margin for clock drift. The holder
- * counts from an earlier time. All nodes track these times, so a leader change does not extend a lease. Only after a
- * period without a quorum, when no lease could be renewed, does a new leader restart all leases with their full
- * duration. The expiry is a command in the log, which has no effect if a renewal precedes it. {@link LockExpiry} may
- * expire the lease of a lock earlier.
+ * <p>This node times a lease from when it applied the grant or renewal, and adds a margin for clock drift. The lease
+ * holder starts counting earlier than that. All nodes keep these timers, so a leader change does not extend a lease.
+ * The exception is a period without a quorum, in which no lease could be renewed: the new leader then restarts all
+ * leases with their full duration.
  *
- * <p>Only the leader knows of {@linkplain LeaseKeepAlives keep-alives}. A new leader therefore counts the leases of
- * leaderships from the latest time at which a keep-alive can have been confirmed.
+ * <p>{@linkplain LeaseKeepAlives Keep-alives} renew the leases of leaderships without a log entry, so only the Raft
+ * leader knows of them. A new leader therefore times those leases from the latest time at which an earlier leader can
+ * have confirmed a keep-alive.
  *
  * <p>Called from the node's loop only.
  */
@@ -98,9 +99,11 @@ public final class LeaseExpiry implements MachinePart {
     }
 
     /**
-     * Starts the timer of a lease, normally at the current time. If this node is replaying a log that it took over from
-     * the database, the timer starts at the time since which that log was seen unchanged. A new instance has already
-     * waited through that period, and need not wait for it again.
+     * Starts the timer of a lease, normally at the current time.
+     *
+     * <p>The timer starts earlier if this node is replaying a log that it took over from the database. Before the
+     * takeover, this node has watched that log stay unchanged for a while. The timer starts at the beginning of that
+     * period, so that a new instance does not wait through the same period twice.
      */
     private void startTimer(Term term) {
         long now = context.nanos();

@@ -40,8 +40,8 @@ public final class LeaseKeepAlives implements MachinePart {
     static final long MAX_UNLOGGED_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
-     * A renewal uses a keep-alive, which waits for the next heartbeat, only if its timeout is at least this many
-     * heartbeat intervals.
+     * The minimum timeout, in heartbeat intervals, of a renewal that may use a keep-alive. A keep-alive waits for the
+     * next heartbeat, so a renewal with a shorter timeout is written to the log instead.
      */
     private static final int MIN_TIMEOUT_HEARTBEATS = 8;
 
@@ -68,9 +68,9 @@ public final class LeaseKeepAlives implements MachinePart {
     private final Map<Long, Requester> unconfirmed = new HashMap<>();
 
     /**
-     * When this node last applied an entry that concerns more than leases, or last saw a keep-alive fail. For a short
-     * time afterward, renewals go straight to the log, because a keep-alive would probably fail and only delay the
-     * renewal.
+     * When this node last applied an entry that changed anything other than leases, or last saw a keep-alive fail. For
+     * a short time afterward, renewals go straight to the log, because a keep-alive would probably fail and only delay
+     * the renewal.
      */
     private long busyNanos;
 

@@ -33,9 +33,10 @@ public final class Admission {
     }
 
     /**
-     * Returns true if the state of another node with the same name is still undecided. That is the case if the database
-     * is in the quorum, and the log says that the other node is online, but this node has not heard from it. The leader
-     * is about to decide whether that predecessor is offline.
+     * Returns true if another node has the same name as the given node, and it is still undecided whether that other
+     * node is running. That is the case if all of the following hold: the database is in the quorum, the log says that
+     * the other node is online, and this node has not heard from the other node. The leader is then about to decide
+     * whether the other node is offline.
      */
     static boolean isNameInDoubt(MachineContext context, Node node) {
         return context.raft().membership().usesDatabase()
@@ -75,9 +76,9 @@ public final class Admission {
     }
 
     /**
-     * Returns true if another node with the same name is running, but the log does not record its state yet. The caller
-     * then ignores the join request, and the joining node repeats it later. Otherwise the running node would count as
-     * gone and be replaced.
+     * Returns true if the joining node's name belongs to a running member whose state the log does not record yet. The
+     * caller then ignores the join request, and the joining node repeats it later. If the request were processed now,
+     * the running member would count as gone and be replaced.
      */
     private boolean isNameOfNewMember(Node joining) {
         return context.state()
@@ -92,9 +93,9 @@ public final class Admission {
     }
 
     /**
-     * Returns true if messages from the given node must be ignored, because it no longer belongs to the cluster. The
-     * leader, whose knowledge is the most recent, also notifies the node. Messages from a voter are accepted until it
-     * has been replaced as a voter.
+     * Returns true if messages from the given node must be ignored, because that node no longer belongs to the cluster.
+     * If this node is the leader, it also tells that node so; the leader has the most recent knowledge. Messages from a
+     * removed node are still accepted as long as that node is a voter.
      */
     public boolean rejects(NodeId from) {
         Optional<String> refusal = context.state().table().refusal(from);

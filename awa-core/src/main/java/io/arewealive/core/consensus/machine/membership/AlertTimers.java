@@ -94,8 +94,8 @@ public final class AlertTimers implements MachinePart {
     }
 
     /**
-     * Determines how long the cluster had no quorum before this node became the leader. Periods that another leader has
-     * observed do not count.
+     * Determines how long the cluster had no quorum before this node became the leader. Time during which this node had
+     * a quorum under another leader does not count.
      */
     private void watchQuorum() {
         boolean there = context.raft().quorum();
@@ -129,8 +129,8 @@ public final class AlertTimers implements MachinePart {
     }
 
     /**
-     * Updates the monitored nodes when maintenance windows change: a node that left during maintenance does not become
-     * offline.
+     * Updates the monitored nodes when a maintenance window starts or ends. The failure detector needs the update
+     * because it must not mark a node as offline that has left during maintenance.
      */
     private void watchMaintenance() {
         Set<NodeId> now = new HashSet<>();

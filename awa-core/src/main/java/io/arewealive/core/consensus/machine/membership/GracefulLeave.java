@@ -134,8 +134,13 @@ public final class GracefulLeave implements MachinePart {
     }
 
     /**
-     * Returns true if this node can stop and remain a voter: it will return, no node can replace it, and either another
-     * node is the leader or no other node can become the leader.
+     * Returns true if this node can stop and remain a voter. This requires all of the following:
+     *
+     * <ul>
+     *   <li>This node is expected to return.
+     *   <li>No node can replace it as a voter.
+     *   <li>Another node is the leader, or no other node can become the leader.
+     * </ul>
      */
     private boolean remainsVoter() {
         Membership membership = context.raft().membership();

@@ -92,9 +92,9 @@ public final class LeaderDuties implements MachinePart {
     }
 
     /**
-     * Raises the fencing tokens to a floor derived from the wall clock. This applies only to a leader that uses the log
-     * in the database and has never followed another leader, because that log may come from a restored database. Call
-     * before a new leader submits any other command.
+     * Raises the fencing tokens to a minimum that is derived from the wall clock. Does so only on a leader that uses
+     * the log in the database and has never followed another leader. That log may come from a restored database, and so
+     * may lack the latest tokens. Call before a new leader submits any other command.
      */
     public void raiseTokens() {
         if (context.isLeader()

@@ -141,7 +141,8 @@ public final class StaleVoters implements MachinePart {
 
     /** Handles a node's reply to a status request. Returns whether its data is current. */
     public boolean answered(NodeId from, long incarnation, Message.PingReply answer) {
-        // A negative number marks the reply to askForStarts. Earlier versions report only their current incarnation.
+        // A negative ping number marks the reply to askForStarts, which contains the node's incarnation history.
+        // Earlier versions send no history, so use only their current incarnation.
         Optional<IncarnationHistory> starts = answer.number() < 0
                 ? Optional.of(answer.starts().orElse(IncarnationHistory.of(incarnation)))
                 : Optional.empty();

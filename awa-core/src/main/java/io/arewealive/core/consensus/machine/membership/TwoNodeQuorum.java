@@ -90,8 +90,8 @@ public final class TwoNodeQuorum implements MachinePart {
     private Optional<String> problem = Optional.empty();
 
     /**
-     * The permission to decide without the other node. It is valid until Raft receives anything from the log of another
-     * node.
+     * The permission to decide without the other node. It becomes invalid as soon as Raft receives any log replication
+     * from another node.
      */
     private record SoloRight(NodeId other, long remoteUpdates) {}
 
@@ -296,8 +296,9 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         boolean isMine = named.isPresent();
         if (isRecordOutdated() && decidedLast(other)) {
-            // Only the other node may correct the outdated record, because it was the last to decide. However, the
-            // other node never changes a record that names this node. Rewrite such a record to name the other node.
+            // The record is outdated, and only the other node may correct it, because that node was the last to decide.
+            // However, the other node never changes a record that names this node. If the record names this node, write
+            // the other node's name into it.
             return isMine && isAvailable(other) ? Optional.of(nextRecord(other, Optional.of(other))) : Optional.empty();
         }
         boolean isDoubtful = isDoubtful(other);

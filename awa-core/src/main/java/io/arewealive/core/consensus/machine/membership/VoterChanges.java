@@ -134,8 +134,8 @@ final class VoterChanges {
     }
 
     /**
-     * Submits a no-op command to advance the time in the log. Entries that change the voters contain no time, so their
-     * events use the time of the preceding command.
+     * Submits a no-op command to put a current timestamp into the log. An entry that changes the voters has no
+     * timestamp, so its events use the timestamp of the preceding command.
      */
     private void replicateTime() {
         if (pendingNoop.filter(submissions::isPending).isEmpty()) {

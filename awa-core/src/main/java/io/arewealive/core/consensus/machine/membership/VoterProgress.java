@@ -16,8 +16,8 @@ import java.util.Set;
 final class VoterProgress {
 
     /**
-     * The interval is less than a second, so that a progress record can accompany each write of a job that runs every
-     * second.
+     * The minimum interval between two progress records. It is less than a second, so that a job that runs every second
+     * can share each of its writes with a progress record.
      */
     private static final long PROGRESS_INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
 

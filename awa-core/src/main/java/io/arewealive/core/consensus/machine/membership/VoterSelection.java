@@ -79,8 +79,8 @@ final class VoterSelection {
         if (!current.usesDatabase() && !canChangeOver) {
             return selectMajority(candidates, leaving, max).map(Membership::of);
         }
-        // Switch to the rule under which the database alone is the quorum only if the database has the log and responds
-        // in time. Under that rule, a failed database stops all writes, even if the other voters return.
+        // Make the database alone the quorum only if the database has the log and responds in time. Under that rule, a
+        // failed database stops all writes, even if the other voters return.
         return Optional.of(selectWithDatabase(setting, candidates, leaving, max))
                 .filter(next -> raft.isSettled() && !next.voters().isEmpty() && !next.equals(current))
                 .filter(next -> !next.isOpen()

@@ -39,8 +39,8 @@ import java.util.function.Consumer;
  */
 public final class NodePresence implements MachinePart {
     /**
-     * In a large cluster, the connection to a node that has been offline for this long is closed, because TCP would
-     * retry it only seconds after a partition has healed.
+     * In a large cluster, the connection to a node is closed once the node has been offline for this long. If the
+     * connection stayed open, TCP might not retransmit on it until seconds after a partition has healed.
      */
     private static final long LASTING_LOSS_MILLIS = 2_000;
 
@@ -174,9 +174,11 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Called when a cluster member outside the view has answered this node's search. Pings that member if this node has
-     * no quorum, because this node's row may have been deleted, and then no member would contact it unasked. Sends no
-     * ping shortly after startup: this process may be a copy of a running node, and such a copy must be rejected first.
+     * Called when a cluster member outside the view has answered this node's search. If this node has no quorum, it
+     * pings that member. This node's row may have been deleted, and in that case no member contacts this node first.
+     *
+     * <p>No ping is sent shortly after startup, because this process may be a copy of a running node, and a copy must
+     * be rejected before it contacts members.
      */
     public void memberReached(NodeId member) {
         if (!context.raft().quorum() && context.clock().uptimeNanos() > StepClock.STARTUP_NANOS) {
@@ -259,9 +261,9 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Handles a closed connection, which is only a hint of a failure. Raft is notified immediately, and the node is
-     * probed to find out whether its process has exited. A node that this node does not monitor is left to its
-     * neighbors and the leader, unless this node may pull the log from it.
+     * Handles a closed connection, which is only a hint of a failure. This node notifies Raft immediately, and probes
+     * the peer to find out whether its process has exited. If this node neither monitors the peer nor may pull the log
+     * from it, these checks are left to the peer's neighbors and the leader.
      */
     public void connectionClosed(NodeId node) {
         if (departedNodes.connectionClosed(node)) {
@@ -437,10 +439,11 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns the nodes from which to pull the log while no node in the node table is online. Nodes that have recently
-     * contacted this node are preferred to the members of the network view. Pulling from a large view would cost many
-     * connections. A small view may consist only of nodes that have no log either, if the cluster itself has suspended
-     * its view.
+     * Returns the nodes from which to pull the log while no node in the node table is online.
+     *
+     * <p>Nodes that have recently contacted this node are preferred to the members of the network view, for two
+     * reasons. If the view is large, pulling from its members would cost many connections. If the view is small and the
+     * running cluster has suspended its own view, this node's view may contain only nodes that have no log either.
      */
     private Set<NodeId> sourcesWithoutTable() {
         Set<NodeId> sources = new HashSet<>(context.member().isCaughtUp() ? List.of() : contacts);

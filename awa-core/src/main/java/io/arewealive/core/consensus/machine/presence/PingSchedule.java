@@ -45,9 +45,10 @@ final class PingSchedule {
     }
 
     /**
-     * Returns true if pings are needed in a large cluster. They are needed in every round until the neighbors have
-     * settled, and then once per idle interval. Their purpose is to request heartbeats from a node that does not regard
-     * this node as its neighbor.
+     * Returns true if pings are needed in a large cluster. There, a ping requests heartbeats from a monitored node that
+     * does not regard this node as its neighbor. Pings are needed in every round until {@linkplain
+     * io.arewealive.core.consensus.machine.context.Topology#hasSettledNeighbours monitoring is mutual}, and then only
+     * once per idle interval.
      */
     private boolean isNeededByNeighbours(NodeFacts own) {
         return !context.topology().hasSettledNeighbours()

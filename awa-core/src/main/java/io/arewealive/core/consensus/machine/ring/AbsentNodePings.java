@@ -25,7 +25,10 @@ final class AbsentNodePings {
     private static final long TURN_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int PINGS_PER_TURN = 4;
 
-    /** A node that was presumed to be running no longer counts as a neighbor if it has not answered for this long. */
+    /**
+     * How long a node has to answer the pings if it is only presumed to be running. After this time, the node counts as
+     * absent when the neighbors on the ring are selected.
+     */
     private static final long ANSWER_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final MachineContext context;

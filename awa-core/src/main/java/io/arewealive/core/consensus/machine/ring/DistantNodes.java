@@ -45,8 +45,8 @@ final class DistantNodes {
     }
 
     /**
-     * Adopts the failure decisions in the log. Without a quorum, only postponed decisions are adopted. Call only after
-     * this node has caught up with the log.
+     * Adopts the failure decisions in the log. Without a quorum, adopts only the decisions that an earlier call has
+     * postponed because they may have been outdated. Call only after this node has caught up with the log.
      */
     void followLog(Predicate<NodeId> isRelayed) {
         boolean isRejoining = quorumReturn.isRejoining();

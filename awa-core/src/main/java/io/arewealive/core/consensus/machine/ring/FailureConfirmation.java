@@ -64,8 +64,9 @@ public final class FailureConfirmation {
      * Replaces the observations that one observer has reported. Returns true if the report contains or withdraws any
      * observation.
      *
-     * <p>Losses from an observer that has {@linkplain ReturnedObservers just returned} are normally disregarded.
-     * However, a loss counts as new, and is accepted, if the observer has first reported the node as suspect.
+     * <p>If the observer has {@linkplain ReturnedObservers just returned}, its reports of lost nodes are normally
+     * disregarded, because they may date from its own outage. However, such a report is accepted if the observer has
+     * first reported the node as suspect, which shows that the loss is new.
      */
     boolean reported(NodeId observer, List<Observation> reported) {
         Map<NodeId, Received> withdrawn = new HashMap<>();

@@ -31,11 +31,14 @@ public final class LargeClusterMonitoring implements MachinePart {
      */
     private static final long UPDATE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** The longer interval for a settled node, where nothing is expected to expire. Each selection visits all nodes. */
+    /**
+     * The longer selection interval that applies once monitoring has been stable for a while, so that nothing is
+     * expected to expire. The interval is longer because each selection visits all nodes.
+     */
     private static final long RESTING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
-     * How long after a change this node counts as settled again. This exceeds the time for which losses and previous
+     * How long after a change monitoring counts as stable again. This exceeds the time for which losses and previous
      * states are remembered.
      */
     private static final long SETTLING_NANOS = Duration.ofSeconds(15).toNanos();

@@ -25,8 +25,9 @@ final class LeaderReports {
     private static final long MIN_FACTS_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
-     * Each node in the cluster adds one to two times this value to the report interval, so that the leader receives at
-     * most ten periodic reports per second.
+     * The interval between periodic reports grows with the cluster: it is the number of nodes multiplied by a random
+     * time between this value and twice this value. The leader therefore receives at most ten periodic reports per
+     * second.
      */
     private static final long INTERVAL_PER_NODE_NANOS = Duration.ofMillis(100).toNanos();
 

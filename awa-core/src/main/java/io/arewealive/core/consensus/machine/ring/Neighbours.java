@@ -35,7 +35,10 @@ final class Neighbours {
     /** How long a node receives heartbeats after it has pinged this node: two ping intervals plus a margin. */
     private static final long SUBSCRIPTION_NANOS = StatusPolling.PROBE_INTERVAL_NANOS * 5 / 2;
 
-    /** How long a lost node widens the search for neighbors on the ring, as a multiple of the suspect timeout. */
+    /**
+     * How long the loss of a node counts as recent, as a multiple of the suspect timeout. Recent losses make this node
+     * look further along the ring for neighbors.
+     */
     private static final int RECENT_LOSS_SUSPECTS = 5;
 
     /**
@@ -138,8 +141,10 @@ final class Neighbours {
 
     /**
      * Returns true if this node has never heard from the given node, but counts it as running because the log says that
-     * it is online. The log can be trusted here. If the leader monitors all nodes, it would have recorded a loss by
-     * now. If it does not, it relies on the reports of neighbors.
+     * it is online.
+     *
+     * <p>The log can be trusted in both modes of the leader. A leader that monitors all nodes would have recorded a
+     * loss by now. Any other leader relies on the reports of the node's neighbors.
      */
     private boolean isCountedByLeader(Peer peer) {
         return peer.state() == NodeState.UNKNOWN
@@ -191,9 +196,10 @@ final class Neighbours {
     }
 
     /**
-     * Returns the upstream nodes to monitor in addition to the neighbors. They are monitored only while a neighbor is
-     * silent, which may indicate a partition. Without monitoring, an idle pull would take seconds to notice that its
-     * upstream node is on the other side of the partition.
+     * Returns the nodes from which this node prefers to pull the log, if they must be monitored in addition to the
+     * neighbors. They are monitored only while a neighbor is silent, which may indicate a partition. Without
+     * monitoring, this node would notice only when its long poll times out, after seconds, that its log source is on
+     * the other side of the partition.
      */
     private List<NodeId> upstreamsInDoubt() {
         boolean hasSilentNeighbour = lostNanos.keySet().stream()

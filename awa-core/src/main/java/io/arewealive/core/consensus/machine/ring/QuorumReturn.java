@@ -29,7 +29,8 @@ final class QuorumReturn {
 
     /**
      * The nodes that were on this node's side of a partition and are still offline in the log. This node treats them as
-     * online as long as the log keeps recording the return of other nodes from this side.
+     * online, and expects the log to record their return. It stops doing so when the log has recorded no return from
+     * this side for a while.
      */
     private final Set<NodeId> awaited = new HashSet<>();
 

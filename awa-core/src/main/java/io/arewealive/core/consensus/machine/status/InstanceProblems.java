@@ -36,11 +36,11 @@ final class InstanceProblems {
     private Basis evaluated = new Basis(ChangeHash.EMPTY, 0, List.of(), 0);
 
     /**
-     * The inputs from which the history of instances was last derived. They are kept to avoid deriving the history
-     * again, which takes a pass over all events.
+     * The inputs from which the history of instances was last derived. The history is derived again only if these
+     * inputs change, because deriving it takes a pass over all events.
      *
-     * @param lastEvent the number of the latest event while a departure is pending, and otherwise 0. Only while a
-     *     departure is pending can an event affect the history without also changing the node table
+     * @param lastEvent the number of the latest event if {@code departures} is not empty, and otherwise 0. Without a
+     *     pending departure, an event can affect the history only if the node table changes too
      */
     private record Basis(ChangeHash table, long dismissed, List<Departure> departures, long lastEvent) {}
 

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /**
  * Pairs departed instances with newly joined instances, to find the losses that have no replacement.
  *
- * <p>A clean stop also uses up a replacement. Otherwise the new instances of a rolling update would hide a crash
- * directly after the update.
+ * <p>An instance that stopped cleanly is paired with a new instance too. Otherwise the new instances of a rolling
+ * update would remain unpaired, and would count as replacements for a crash directly after the update.
  *
  * <p>An instance that stops within a minute of joining does not count as a replacement. For example, a killed instance
  * restarts and joins, but its application fails during startup and closes AWA.
@@ -32,8 +32,8 @@ final class LostInstances {
     static final Duration SHOWN = Duration.ofMinutes(10);
 
     /**
-     * An instance can count as a replacement if it joined at most this long before the departure. However, two
-     * instances that joined within this time of each other are peers, and neither replaces the other.
+     * How long before the departure of an instance its replacement may have joined. However, if the two instances
+     * joined within this time of each other, they are assumed to run side by side, and neither replaces the other.
      */
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 

@@ -32,8 +32,8 @@ import java.util.Set;
 public final class StatusBuilder {
 
     /**
-     * A tolerance around the return of the quorum, for the time that the nodes need to learn of it and for small clock
-     * offsets.
+     * The tolerance for comparing a timestamp with the time at which the quorum returned. It covers the time that the
+     * nodes need to learn of the quorum, and small clock offsets.
      */
     private static final long ELECTION_MILLIS = 2_000;
 

@@ -98,8 +98,8 @@ public final class StatusProblems {
     /** Records a refused message. Returns a line for the log if one is due. */
     public Optional<String> refused(String from, String why) {
         if (RefusalCause.of(why) == RefusalCause.BUSY && context.clock().hasJustResumed()) {
-            // Ignore connections refused as busy right after a hang, because the kernel has queued the attempts of
-            // healthy peers meanwhile.
+            // Do not report connections that this node refused as busy right after it hung. The kernel has queued the
+            // connection attempts of healthy peers during the hang, and they now arrive all at once.
             return Optional.empty();
         }
         return refusedPeers.add(from, why, context.nanos());

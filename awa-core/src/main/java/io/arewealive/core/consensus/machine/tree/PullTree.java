@@ -34,8 +34,8 @@ public final class PullTree {
     private static final int MAX_ROUTINE_BYTES = 8_192;
 
     /**
-     * How long the tiers stay unchanged after a leader change. Without this delay, the previous leader would be
-     * assigned observers to serve at once, although it may have failed and the log may not show that yet.
+     * How long the tiers stay unchanged after a leader change. Without this delay, observers would immediately be told
+     * to pull from the previous leader. That node may have failed, and the log may not show the failure yet.
      */
     private static final long NEW_LEADER_NANOS = Duration.ofSeconds(2).toNanos();
 
