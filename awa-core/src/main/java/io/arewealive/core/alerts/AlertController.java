@@ -117,8 +117,8 @@ public final class AlertController {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
         } else if (!WriteFailures.isDelayed(status)) {
-            // Do not update the alerts while writes are delayed. During a delay, the status omits the problems of
-            // exclusive work, such as jobs and packages.
+            // Update the alerts only if writes are not delayed. During a delay, the status omits the problems of
+            // exclusive work such as jobs and packages, although these problems may still exist.
             storeOwnReports(records.get(), status, now);
             track(records.get(), status, now);
         }
@@ -138,8 +138,9 @@ public final class AlertController {
     }
 
     /**
-     * Evaluates alerts on a node that is about to leave the cluster. The node raises the alerts for its own problems
-     * directly, because its stored reports may be deleted together with its node table entry.
+     * Evaluates alerts on a node that is about to leave the cluster. Normally a node only stores reports of its own
+     * problems, and the {@link AlertWriter} raises the alerts. A leaving node raises these alerts itself, because its
+     * stored reports may be deleted together with its node table entry.
      *
      * @return true if a write or a message is pending; the caller should then call this method again when that has
      *     completed

@@ -50,7 +50,8 @@ final class AlertWrites {
                                 AlertEvents.specific(each, change.events().get(0)))
                         .orElseGet(() -> AlertEvents.of(each, earlier, status.jobs())))
                 .toList();
-        // Delete delivered alerts only when other alerts are raised or cleared, to save a separate write.
+        // Delete delivered alerts only in a write that also raises or clears an alert, so that the deletion needs no
+        // write of its own.
         AlertLog next = changed.pruned(changes.isEmpty() ? 0 : delivered(records), now.time());
         List<KvWrite> writes = new ArrayList<>(next.equals(log) ? List.of() : AlertRecords.writes(records, log, next));
         ofPackages.values().forEach(change -> writes.addAll(change.writes()));

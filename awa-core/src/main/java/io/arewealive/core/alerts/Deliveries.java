@@ -72,8 +72,8 @@ final class Deliveries {
             boolean isLeaving) {
         transmissions.handleResults();
         current = receivers;
-        // Keep the state of a removed receiver while it has an unresolved alert. The SNMP agent closes before the node
-        // does, but its unresolved alert must still be saved.
+        // Forget the state of a removed receiver, unless the receiver has an unresolved alert. For example, the SNMP
+        // agent closes before the node does, but the node must still save the agent's unresolved alert.
         states.entrySet()
                 .removeIf(each -> !receivers.contains(each.getKey())
                         && each.getValue().unresolved().isEmpty());
@@ -125,7 +125,8 @@ final class Deliveries {
 
     /**
      * If the notice is a summary, adds the open alerts from this node's copy of the alert log. A summary replaces
-     * everything that the receiver knows, so even a summary of direct alerts must list the stored alerts too.
+     * everything that the receiver knows. Even a summary of {@link DirectAlerts}, which are not stored, must therefore
+     * list the stored alerts too.
      */
     private Notice withAllOpen(Notice notice, AlertReceiver receiver) {
         if (!(notice instanceof Notice.Summary summary) || receiver.events().isPresent()) {

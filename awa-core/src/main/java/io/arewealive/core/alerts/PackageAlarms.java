@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Links the alerts for failover packages that no node is running to the records and events of those packages. */
+/**
+ * Handles the alerts for failover packages that no node is running. Computes the changes of the package records, and
+ * the package events, that accompany these alerts.
+ */
 record PackageAlarms(RecordSnapshot records, ClusterStatus status, ObservedProblems now) {
 
     /**

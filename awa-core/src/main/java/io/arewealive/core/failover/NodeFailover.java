@@ -69,8 +69,9 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
     /**
-     * Replaces {@link #STOP_TIMEOUT} if the node has no quorum and {@link #finishWork} has already taken longer than
-     * that timeout. The node then needs the rest of the shutdown time to leave the cluster.
+     * The timeout that {@link #close} uses instead of {@link #STOP_TIMEOUT} if two conditions hold: the node has no
+     * quorum, and {@link #finishWork} has taken longer than {@code STOP_TIMEOUT}. This timeout is short because the
+     * node then needs the rest of the shutdown time to leave the cluster.
      */
     private static final Duration LATE_STOP_TIMEOUT = Duration.ofMillis(250);
 
@@ -173,8 +174,9 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     }
 
     /**
-     * Runs an action after all earlier registrations have taken effect, and then evaluates the rules with the current
-     * time.
+     * Runs an action on the rules thread, and then evaluates the rules with the current time. Leaderships and jobs that
+     * were registered earlier take effect before the action runs. If the rules thread has not been started, only runs
+     * the action, on the calling thread.
      */
     public synchronized void evaluateAfter(Runnable action) {
         if (started) {

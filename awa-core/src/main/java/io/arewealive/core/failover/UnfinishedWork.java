@@ -25,8 +25,8 @@ record UnfinishedWork(List<String> leaderships, List<String> jobs, List<String> 
     private static final int MAX_NAMED = 5;
 
     /**
-     * Shortens a lease if the key is still bound to that lease. A failed write is ignored, because it only makes the
-     * next node wait longer.
+     * Shortens a lease if the key is still bound to that lease. A failed write is ignored: the only consequence is that
+     * the next holder must wait for the original lease to expire.
      */
     static void shorten(String key, ShorterLease lease, ControllerContext context) {
         context.records()

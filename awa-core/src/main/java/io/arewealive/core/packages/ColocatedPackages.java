@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Determines the next node for packages that must run together with other packages. Their own elections name no next
- * node, because only the node that runs the group is a candidate for them. They move with the first package of the
- * group.
+ * Determines which node would take over a package that must run together with other packages. The package's own
+ * election cannot name that node, because its only candidate is the node that currently runs the group. The package
+ * moves with the first package of its group, so it gets that package's next node.
  */
 public final class ColocatedPackages {
 

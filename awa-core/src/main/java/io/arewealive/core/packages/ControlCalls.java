@@ -11,8 +11,9 @@ import io.arewealive.core.packages.rules.StatusPhase;
 import io.arewealive.exec.Execution;
 
 /**
- * Executes the calls to a package's control that are not part of a run on this node: probes, searches for stray runs,
- * stops of stray runs, and fencing.
+ * Executes the calls to a {@link PackageControl} that are not part of a run on this node: probes, searches for stray
+ * runs, stops of stray runs, and fencing. A stray run is a running package that AWA has not started or has failed to
+ * stop.
  */
 record ControlCalls(PackageControl control, PackageContext context) {
     private static final AsyncLogger LOG = AsyncLogger.of(ControlCalls.class);

@@ -69,7 +69,10 @@ final class PackageCandidacy implements StoppableListener {
         }
     }
 
-    /** Returns the lease if this node holds it. The lease is then not released until {@link #settle} is called. */
+    /**
+     * Returns the lease if this node holds it, and marks the lease as in use. A lease in use is not released until
+     * {@link #settle} is called.
+     */
     synchronized Optional<LocalNode.Lease> takeLease() {
         Optional<LeaderRecord> usable = hasLeft ? Optional.empty() : holder;
         isInUse |= usable.isPresent();

@@ -125,7 +125,7 @@ public final class PackageController implements AutoCloseable {
 
     private void run() {
         while (!Thread.interrupted()) {
-            isWaiting = true; // do not miss a change that occurs during the evaluation
+            isWaiting = true; // a record change during this evaluation must trigger another one
             PackagesSnapshot packages = snapshot();
             if (packages.records().isComplete()) {
                 update(packages);

@@ -160,8 +160,8 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
         String leadership = PackageController.LEADERSHIP + name;
         var view = new PackageView(name, records, status, now);
         List<KvWrite> writes = new ArrayList<>();
-        // With force, revoke the lease of a lost holder. The lease of a frozen package would otherwise block a new
-        // package with this name.
+        // With force, revoke the lease if its holder is lost. Otherwise the lease of a frozen package
+        // (quorum_loss=freeze) would remain, and block a new package with this name.
         if (force) {
             view.held()
                     .filter(held -> view.isLost(held.holder().node()))

@@ -87,8 +87,9 @@ public final class PackageProblems {
     }
 
     /**
-     * Reports the other nodes that cannot run the package. This node reports its own defect directly, because the
-     * records contain a node's defect only while the package is stopped on that node.
+     * Returns a problem for each other node that cannot run the package, according to the records. This node reports
+     * its own defect without using the records, because they contain a node's defect only while the package is stopped
+     * on that node.
      */
     private static Stream<Problem> unusableElsewhere(PackageView view) {
         return view.others()
@@ -216,8 +217,9 @@ public final class PackageProblems {
     }
 
     /**
-     * Reports why no other node takes over. A failed stop is reported here only if its node has been deleted. Otherwise
-     * {@link #problem} derives that problem from the package state.
+     * Returns the problem that explains why no other node takes the package over. A failed stop is reported here only
+     * if its node has been deleted. If the node still exists, {@link #problem} derives the problem from the package
+     * state.
      */
     private static Optional<Problem> blocked(PackageView view, Wording wording) {
         return view.obstacle()
@@ -257,8 +259,9 @@ public final class PackageProblems {
     }
 
     /**
-     * Warns that the package's holder is lost. The package state shows the holder's last report until the lease
-     * expires. With the timeouts that resource agents recommend, the lease takes minutes to expire.
+     * Returns a warning if the package's holder is lost but its lease has not expired yet. Until the lease expires, the
+     * package state still shows the holder's last report. That can take minutes with the timeouts that resource agents
+     * recommend.
      */
     private static Optional<Problem> awaited(PackageView view) {
         return view.presences()

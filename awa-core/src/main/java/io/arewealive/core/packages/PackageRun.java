@@ -27,8 +27,8 @@ final class PackageRun {
 
     private static final AsyncLogger LOG = AsyncLogger.of(PackageRun.class);
     /**
-     * How long this process may be unresponsive while it is stopping the package. After that, the stop supervisor's
-     * permission expires and the supervisor acts on its own.
+     * How long this process may be unresponsive while it is stopping the package. After that time, the stop
+     * supervisor's permission to let packages run expires, and the supervisor stops the packages on its own.
      */
     private static final Duration STOP_GRACE = Duration.ofSeconds(2);
 
@@ -118,8 +118,8 @@ final class PackageRun {
             context.watchdog().arm(token.number(), this::untilOthers);
         }
         addresses = Optional.of(prepared);
-        // Before an adoption, query the status like a probe, without this run's token. A regular check would fail if
-        // even one resource is stopped.
+        // Before adopting a package that the previous process left running, query its status like a probe, without this
+        // run's token. A regular check is not suitable, because it would fail if even one resource is stopped.
         if (start.adopts()) {
             CallResult found = StatusPhase.ADOPTION.resultOf(
                     control.status(context.exec(), PackageToken.NONE, definition.status()));
@@ -224,8 +224,8 @@ final class PackageRun {
                             ? end()
                             : CallResult.failed("it is not stopped in time" + stopDetails(supervisor));
                 }
-                // Retry. A supervisor whose permission has expired does not respond while it stops all packages, but
-                // its replacement will.
+                // Wait, and then retry the stop. A supervisor whose permission has expired does not respond while it
+                // stops all packages, but the supervisor that replaces it will respond.
                 Thread.sleep(SUPERVISOR_PAUSE.toMillis());
             }
         }
@@ -300,7 +300,8 @@ final class PackageRun {
         try {
             kept.delete();
         } catch (IOException e) {
-            // Ignore the failure. The next kept run replaces these files.
+            // Ignore the failure. These files are replaced the next time that the package is left running for a server
+            // restart.
         }
         return release();
     }
@@ -335,8 +336,8 @@ final class PackageRun {
 
     /** Applies a changed control script or stop order to this run. Does not wait for the stop supervisor. */
     void update(PackageControl found, StopSupervisor.Order newOrder) {
-        // If the old or the new control has resources, keep the old control. An agent that is called with changed
-        // parameters would stop something else and report success.
+        // Switch to the new control only if neither the old nor the new control has resources. If a resource agent were
+        // called with changed parameters, it would stop something else and report success.
         PackageControl newControl =
                 found.resources().isEmpty() && control.resources().isEmpty() ? found : control;
         if (newControl.equals(control) && (isStopping || newOrder.equals(order))) {

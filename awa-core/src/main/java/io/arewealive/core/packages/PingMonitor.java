@@ -23,8 +23,9 @@ final class PingMonitor implements AutoCloseable {
     }
 
     /**
-     * Sends a ping if one is due, and returns the link state. After missed pings, the state is unknown for a while
-     * before it is down, so that no package moves to a node that is also about to report a lost link.
+     * Sends a ping if one is due, and returns the link state. After a few missed pings the state is unknown, and only
+     * after further missed pings is it down. The unknown state keeps a package from moving to a node that is also about
+     * to report a lost link.
      */
     Link read(InetAddress address, Link ofInterfaces, long nanos) {
         if (!isCalling && (sentNanos.isEmpty() || nanos - sentNanos.getAsLong() >= INTERVAL.toNanos())) {

@@ -32,8 +32,8 @@ final class StopSupervisorClient {
     private final Path marks;
     private final Supplier<List<GuardEndpoint>> successors;
     /**
-     * The prefix of the mark that identifies this server's package processes. All supervisors of this client use the
-     * same prefix, so that a replacement finds the packages that are already running.
+     * The prefix of the marker in the environment of this server's package processes. All supervisors of this client
+     * use the same prefix, so that a replacement supervisor finds the packages that are already running.
      */
     private final String here = UUID.randomUUID().toString();
 
@@ -78,8 +78,8 @@ final class StopSupervisorClient {
                 now.notifySuccessors(successors.get());
             }
         } catch (IOException e) {
-            // Report only an unexpected failure. A supervisor whose permission has expired, for example without a
-            // quorum, does not respond while it stops the packages.
+            // Report the failure only if it is unexpected. It is expected if the supervisor's permission has expired,
+            // for example without a quorum, because the supervisor does not respond while it stops the packages.
             if (runs.stream().noneMatch(PackageRun::isStopping)
                     && supervisor.isPresent()
                     && supervisor.get().keepsRunning()) {
@@ -112,8 +112,9 @@ final class StopSupervisorClient {
     }
 
     /**
-     * Extends the permission to run packages, and returns true if it was extended. Must be called before another
-     * package starts, because the previous permission may have expired, or may outlast that package's lease.
+     * Extends the supervisor's permission to run packages, and returns true on success. Must be called before each
+     * package start. The previous permission may have expired, or it may last longer than the lease of the package that
+     * is about to start.
      */
     boolean extendPermission() throws IOException {
         return last().extendPermission(this::allowed);
@@ -162,8 +163,8 @@ final class StopSupervisorClient {
     /**
      * Releases the supervisor, which then stops any packages that are still running.
      *
-     * @param isRecorded true if the cluster has recorded all stops. If false, the supervisor sends its exit proof, so
-     *     that this node is not fenced
+     * @param isRecorded true if the cluster has recorded all stops. If false, the supervisor sends its exit proof,
+     *     which tells other nodes that the packages are stopped and that they need not fence this node
      */
     void close(boolean isRecorded) {
         closing.countDown();

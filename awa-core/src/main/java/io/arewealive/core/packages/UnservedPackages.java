@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the write that accompanies the alert that no node runs a package. The write publishes a package event, and
- * stores a report that suppresses the events for further failures. The node that writes the alerts makes this write,
- * because the package may have no available candidate.
+ * Builds the write that accompanies the alert "no node runs this package". The write publishes a package event. It also
+ * stores a package report that suppresses the events for further failures. The node that writes the alerts makes this
+ * write, because the package may have no available candidate that could make it.
  */
 public final class UnservedPackages {
 
@@ -63,8 +63,8 @@ public final class UnservedPackages {
         List<KvWrite> all = new ArrayList<>(List.of(
                 new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0),
                 writes.put(events.report())));
-        // Also store the implied presence, if there is one, because this change overwrites the report from which that
-        // presence is derived.
+        // Also store the ImpliedPresence, if there is one. That presence is derived from the report that this change
+        // overwrites, so it would otherwise be lost.
         view.implied().map(writes::put).ifPresent(all::add);
         return Optional.of(new Change(all, events.notices()));
     }

@@ -112,8 +112,8 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
      */
     public static Optional<String> startupGrace(TargetFacts facts, Instant lastHealthy, Instant now) {
         if (facts.failingSince().isPresent()) {
-            // Do not excuse a failure that began earlier and was not muted, because the alert for that failure may
-            // already be open.
+            // The startup grace does not apply to a failure that began earlier and was not muted, because the alert for
+            // that failure may already be open.
             return Optional.empty();
         }
         for (HostNode node : facts.isLocal() ? facts.probers() : facts.hostNodes()) {

@@ -21,7 +21,10 @@ final class OrphanReaper implements AutoCloseable {
 
     private static final AsyncLogger LOG = AsyncLogger.of(OrphanReaper.class);
 
-    /** The maximum number of lines that the shell has not read yet. Even the smallest pipe buffer holds that many. */
+    /**
+     * The maximum number of lines that may have been sent to the shell without being read. Even the smallest pipe
+     * buffer holds that many lines.
+     */
     private static final int MAX_UNREAD_LINES = 64;
 
     private static final int MAX_WAITS = 2_000;
@@ -64,7 +67,7 @@ final class OrphanReaper implements AutoCloseable {
         if (closed) {
             return;
         }
-        // Kill the old shell, because if it is merely slow, it would later kill running programs.
+        // Kill the old shell. If it is merely slow and not dead, it would later kill programs that should keep running.
         shell.ifPresent(Process::destroyForcibly);
         try {
             shell = Optional.of(shells.start(
@@ -92,8 +95,8 @@ final class OrphanReaper implements AutoCloseable {
     /** Sends a line to the shell. Returns false if no running shell has accepted it. */
     private boolean send(String line) throws InterruptedException {
         if (shell.filter(process -> process.toHandle().isAlive()).isEmpty()) {
-            // Check that the shell is alive, because a write could still succeed while a running program holds the
-            // other end of the pipe.
+            // The shell is not alive. A failed write would not reveal that reliably, because writes still succeed while
+            // a running program holds the other end of the pipe.
             return false;
         }
         try {

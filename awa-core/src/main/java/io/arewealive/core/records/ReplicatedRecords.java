@@ -75,8 +75,8 @@ public final class ReplicatedRecords {
     /** Returns the changes of a key that this node still knows, oldest first. */
     public List<KvChange> recentChanges(String key) {
         try {
-            // Wait for the history to catch up, because the event loop publishes the store just before it adds that
-            // step's changes to the history.
+            // Wait until the history has reached the store's revision. The event loop publishes a new store just before
+            // it adds the corresponding changes to the history.
             history.since("", store.get().totals().revision() - 1, 1, HISTORY_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -87,8 +87,8 @@ public final class ReplicatedRecords {
     private void read(KvView view) {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);
-        // Keep the cache incomplete at least until the history's floor revision, because the view may lack changes that
-        // the history has already dropped.
+        // Treat the cache as incomplete until it has reached at least the lowest revision that the history still
+        // accepts. The view may lack earlier changes that the history has already dropped.
         long upTo = Math.max(view.totals().revision(), history.floor());
         cache.begin(entries, from, upTo);
     }

@@ -30,8 +30,8 @@ public record Remedy(
     }
 
     /**
-     * Creates a remedy that describes how to start a node. The Spring text also serves as the administrator's text,
-     * because it names settings, which every application can use.
+     * Creates a remedy that describes how to start a node. The text for Spring Boot is also used for an application's
+     * administrator, because that text names settings, which every application can use.
      */
     static Remedy start(String command, String serviceCommand, String javaCall, String springProperties) {
         return new Remedy(command, serviceCommand, javaCall, springProperties, springProperties, "", false);

@@ -22,8 +22,8 @@ public record AlertBacklog(AlertLog log, long epoch, Severity minimum) implement
     }
 
     /**
-     * Returns the position for a new receiver. If any alerts are open, the position has epoch 0, which makes the
-     * receiver get a summary first.
+     * Returns the position for a new receiver. If any alerts are open, the position has epoch 0 instead of the
+     * cluster's epoch. The mismatch makes the receiver get a summary of the open alerts first.
      */
     @Override
     public Position initial() {

@@ -65,9 +65,10 @@ public final class AlertTracker {
     }
 
     /**
-     * Records that this node currently cannot observe the cluster's problems. Hold timers keep running.
+     * Records that this node currently cannot observe the cluster's problems. The timers that measure how long each
+     * problem has lasted keep running.
      *
-     * <p>When observations resume, the tracker first observes the problems for a while. During that time it clears no
+     * <p>When this node can observe problems again, the tracker first waits for a while. During that time it clears no
      * alerts, and raises only alerts that have no hold time.
      */
     public void cannotTell() {

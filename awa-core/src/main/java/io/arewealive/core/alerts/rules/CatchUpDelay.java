@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Delays deliveries on a node that has just caught up with the cluster, so that it does not resend what other nodes
- * have already delivered. Such a node learns of new alerts a moment before it learns that they were delivered. Not
+ * Delays deliveries on a node that has just caught up with the cluster. Such a node learns of new alerts a moment
+ * before it learns that other nodes have delivered them. Without the delay, it would send these alerts again. Not
  * thread-safe.
  */
 public final class CatchUpDelay {

@@ -82,8 +82,8 @@ public final class DirectAlerts {
      * @param sendersBefore the online nodes that have that receiver and rank before this node
      */
     public DirectDelivery.Input inputFor(List<NodeId> sendersBefore, boolean hasQuorum) {
-        // Leave the sending to another node only if that node observed the latest alert. A node that joined later does
-        // not know about the alert.
+        // Leave the sending to a higher-ranked node only if that node also observed the problem behind the latest
+        // alert. A node that joined later does not know about the alert.
         boolean isFirst = sendersBefore.stream().noneMatch(observers::contains);
         return new DirectDelivery.Input(
                 log, isFirst, hasQuorum ? new HashSet<>(lastEvents.keySet()) : Set.of(), new HashSet<>(falseAlarms));
@@ -102,8 +102,8 @@ public final class DirectAlerts {
         if (isRestored && !hasHadQuorum) {
             return;
         }
-        // Use a longer hold time until the first quorum, because a starting node must wait for the others, for example
-        // after a power failure.
+        // Until this node has had its first quorum, let a problem last longer before it raises an alert. A starting
+        // node must wait for the other nodes, for example after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
         var observation = new ObservedProblems(
                 problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());

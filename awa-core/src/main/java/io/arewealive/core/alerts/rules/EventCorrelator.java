@@ -30,8 +30,8 @@ public record EventCorrelator(List<Event> events) {
      * Returns true if the latest event about the problem's subject reports a failure that is at least as severe as the
      * problem. Alert events are not counted.
      *
-     * <p>The result stays true while maintenance mutes the alert. When the maintenance is over, the failure therefore
-     * needs no further confirmation.
+     * <p>The result stays true while maintenance mutes the alert. When the maintenance is over, the alert therefore
+     * needs no extra hold time to confirm the failure.
      */
     public boolean hasUnresolvedFailure(Report report) {
         return eventsAbout(report).stream()
@@ -68,7 +68,7 @@ public record EventCorrelator(List<Event> events) {
             Optional<AlertDetails> alert = AlertDetails.of(event);
             if (alert.filter(each -> each.code().equals(report.problem().code().word()))
                     .isPresent()) {
-                break; // stop: older events belong to that previous alert
+                break; // an earlier alert for this problem; older events belong to it
             }
             if (alert.isEmpty() && event.severity().compareTo(report.severity()) >= 0) {
                 return Optional.of(event);

@@ -68,8 +68,8 @@ public final class OutageReport {
     }
 
     /**
-     * Returns true if the previous process crashed and this process has not yet had a quorum to examine the crash. The
-     * next process must then be told about the crash too.
+     * Returns true if the previous process crashed, and this process has not yet had the quorum that it needs to check
+     * for an outage. If this process exits now, the next process must be told about the crash too.
      */
     public boolean awaitsQuorum() {
         return hasCrashed && quorumSinceNanos.isEmpty();

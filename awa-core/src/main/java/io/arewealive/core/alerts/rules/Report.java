@@ -9,8 +9,8 @@ import java.util.Optional;
  * A problem that has lasted long enough to raise an alert.
  *
  * @param since when the problem was first observed
- * @param node for a problem that only one node knows, the name of that node; set once the cluster has taken over the
- *     report
+ * @param node for a problem that only one node knows, the name of that node. It is set when the report is read from
+ *     that node's {@link NodeReports}
  */
 public record Report(Problem problem, Instant since, Optional<String> node) {
     private static final int MAX_TEXT = 500;

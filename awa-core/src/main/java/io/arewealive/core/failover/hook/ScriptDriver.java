@@ -105,8 +105,8 @@ public final class ScriptDriver implements Driver {
     }
 
     /**
-     * Returns a timeout that exceeds the script's time limit, so that the script is killed before the call is
-     * interrupted.
+     * Returns a timeout that exceeds the script's time limit. A script that hangs is thus killed at its own limit,
+     * before the driver's start or stop call is interrupted.
      */
     @Override
     public Duration timeout() {

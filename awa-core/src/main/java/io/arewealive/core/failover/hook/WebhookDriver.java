@@ -60,7 +60,7 @@ public final class WebhookDriver implements Driver {
         JsonArrayBuilder why = Json.createArrayBuilder();
         takeover.reasons().forEach(why::add);
         JsonObjectBuilder body = Json.createObjectBuilder()
-                .add("text", text(takeover, leads)) // shown by Mattermost and Slack, which reject a body without it
+                .add("text", text(takeover, leads)) // Mattermost and Slack show this field, and require it
                 .add("leadership", takeover.leadership())
                 .add("node", takeover.node())
                 .add("leads", leads)

@@ -143,12 +143,12 @@ public final class JobController {
     }
 
     /**
-     * Returns true if an operation on a job need not wait for this node's latest registration or removal of the job to
-     * be recorded.
+     * Returns true if the records reflect this node's latest registration or removal of a job, so that an operation on
+     * the job need not wait. If this node has the job, the records must list at least one node for the job. If this
+     * node does not have the job, the job record must not list this node.
      *
-     * <p>If this node has the job, the records must list at least one node for it. If this node does not have the job,
-     * the job record must not list this node. There is no wait if this node is closing, if the records are unreadable,
-     * or if a run holds a lease and the records list a node for the job.
+     * <p>Also returns true in three other cases: this node is closing, the job's records are unreadable, or a run holds
+     * a lease and the records list a node for the job.
      */
     public boolean isRecorded(String name, RecordSnapshot records, ClusterStatus status) {
         JobSnapshot snapshot = JobEntries.snapshot(records, status, status.quorum());

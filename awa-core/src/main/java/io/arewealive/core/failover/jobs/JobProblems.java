@@ -39,8 +39,8 @@ public final class JobProblems {
         records.all(JobRecords.JOBS)
                 .forEach((job, stored) ->
                         addUnusable(problems, wording, JobRecords.JOBS.key(job), job, stored.problem()));
-        // Parse a run record again only if its job entry is unreadable, to find out why. Parsing all run records would
-        // repeat the work of the job entries, and every run changes one of these records.
+        // Parse a run record here only if its job entry is unreadable, to find out why. The job entries already parse
+        // the run records. Parsing all of them again would be wasteful, because each run changes one of these records.
         RawRecords<ScheduledRun> runs = records.raw(JobRecords.RUNS);
         JobEntries.of(records).forEach((job, entry) -> {
             if (!entry.get().isReadable()) {

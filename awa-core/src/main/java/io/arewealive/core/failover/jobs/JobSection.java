@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 /**
  * The part of the status that describes jobs: the state, the last run and the run history of each job.
  *
- * @param failures the unresolved failures that a job's current state hides, keyed by job name
+ * @param failures the unresolved failures of jobs whose state does not show the failure, for example because the job is
+ *     running again; keyed by job name
  */
 public record JobSection(
         List<JobStatus> jobs,

@@ -27,8 +27,8 @@ final class JobThreads {
     private static final int MAX_MESSAGE_LENGTH = 1_000;
 
     /**
-     * How long to wait beyond a run's stop timeout. The rules normally interrupt the run at the timeout; this margin
-     * limits the wait if they do not.
+     * How much longer than a run's stop timeout {@link #awaitRuns} waits. The rules normally interrupt the run at the
+     * stop timeout. If they do not, the wait ends after this margin.
      */
     private static final Duration INTERRUPTION_MARGIN = Duration.ofMillis(500);
 

@@ -30,8 +30,9 @@ public final class JobWrites {
     private static final long SHORT_RUN_NANOS = Duration.ofMillis(10).toNanos();
 
     /**
-     * How long batching is disabled after a batch was refused. The Raft leader may know of a node with an older AWA
-     * version that the status does not show.
+     * How long batching is disabled after a batch was refused. A batch can be refused even though the status says that
+     * all nodes support batches: the Raft leader may know of a node with an older AWA version that the status does not
+     * show.
      */
     private static final long REFUSAL_NANOS = Duration.ofMinutes(1).toNanos();
 

@@ -15,7 +15,7 @@ final class DriverProblems {
     /**
      * Returns the problem of the driver's last start or stop call, if that call failed.
      *
-     * @param isWork whether the driver starts something, as opposed to only reporting the leader
+     * @param isWork true if the driver starts work on the leader; false if it only reports which node is the leader
      */
     static Optional<Problem> of(DriverStatus driver, boolean isWork) {
         String what = isStop(driver)

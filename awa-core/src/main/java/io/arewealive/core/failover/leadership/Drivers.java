@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The drivers that this node serves: drivers in this process, and remote drivers, which run in other processes and poll
- * this node. If only a driver needs a leadership on this node, the node joins the election on behalf of that driver.
- * Thread-safe.
+ * this node. If the application does not use a driver's leadership, this node joins the election on behalf of the
+ * driver. Thread-safe.
  */
 final class Drivers {
 
@@ -42,8 +42,9 @@ final class Drivers {
     private final Set<String> driverOnly = ConcurrentHashMap.newKeySet();
 
     /**
-     * The exit proof digest for leaderships with remote drivers. Its secret is never revealed: the work of a remote
-     * driver may outlive this process, so the exit of this process must not release the leadership.
+     * The exit proof digest for leaderships with remote drivers. Other nodes normally release a leadership as soon as
+     * they receive the secret behind its digest, which proves that the holder has exited. The secret behind this digest
+     * is never sent, because the work of a remote driver may outlive this process.
      */
     private final String unrevealedDigest = CrashNotifier.digestOf(CrashNotifier.newSecret());
 
@@ -100,7 +101,7 @@ final class Drivers {
         part.ifPresent(each -> each.removeListener(listener));
         boolean isLast = status().stream().noneMatch(other -> other.leadership().equals(leadership));
         if (isLast && driverOnly.remove(leadership)) {
-            part.ifPresent(Participation::close); // the participation only served drivers
+            part.ifPresent(Participation::close); // this node was in the election only for its drivers
         }
     }
 

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reports, on every node, the hooks that are not running anywhere because the current leader of their leadership has no
- * hook with that name.
+ * Reports hooks that are not running on any node. This happens if a candidate for a leadership has a hook, but the
+ * current leader has no hook with that name. Every node reports these problems.
  */
 public final class IdleHooks {
 

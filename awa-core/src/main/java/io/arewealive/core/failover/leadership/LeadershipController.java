@@ -186,7 +186,7 @@ public final class LeadershipController {
             leaderships.hasWork(name, true);
         };
         Participation part = participate(name, options, how);
-        submit(how); // participate skips this action if the options are unchanged
+        submit(how); // participate does not run it if the options are unchanged
         guard(
                 part,
                 acting,
@@ -197,8 +197,9 @@ public final class LeadershipController {
     }
 
     /**
-     * Returns the time until the lease of an externally stopped leadership may expire, or zero if it may already have
-     * expired. The remaining time is also returned while the work is stopping for a handover.
+     * Returns the time until a leadership's lease may expire, or zero if it may already have expired. Applies to
+     * leaderships whose work another process stops; see {@link ExternalStop}. Also works while the work is stopping for
+     * a handover.
      */
     public Duration leaseRemaining(String name, long token) {
         KeptLease lease = keptLeases.get(name);
@@ -351,7 +352,8 @@ public final class LeadershipController {
 
     /**
      * Extends the stop timeout for the tasks of a closed participation. The extension is applied after the next
-     * evaluation, because the stop may not begin until then.
+     * evaluation of the rules, because only a stop in progress can be extended, and the stop may not begin before that
+     * evaluation.
      */
     void extendStop(String name, Duration time) {
         submit(() -> afterDecisions.add(() -> leaderships.extendStop(name, time)));
@@ -422,8 +424,8 @@ public final class LeadershipController {
                 part.lost(stop.token());
                 if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
-                    // Report an expired lease, except for the master lease when no work on this node depends on it.
-                    // Every server is a candidate for master, whether or not it has such work.
+                    // Report an expired lease. For the master leadership, do so only if work on this node depends on
+                    // it, because every server is a candidate for master even without such work.
                     if (part.hasWork() || !stop.name().equals(LeadershipStatus.MASTER)) {
                         leaderships.expiredSince(stop.name()).ifPresent(nanos -> losses.expired(stop.name(), nanos));
                     }

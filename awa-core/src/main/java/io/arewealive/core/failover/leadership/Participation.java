@@ -42,7 +42,8 @@ public final class Participation implements Leadership {
     /** The listeners that were last told to start their work. */
     private final Set<StoppableListener> working = new HashSet<>();
     /**
-     * The listeners that {@link #lost} has already told to stop, and that the notification thread has not reached yet.
+     * The listeners that {@link #lost} has told to stop directly, and that the notification thread has not yet notified
+     * of the loss.
      */
     private final Set<StoppableListener> stopping = new HashSet<>();
 
@@ -135,7 +136,7 @@ public final class Participation implements Leadership {
                 notifySoon();
                 notifyAll();
             } else if (nanos.getAsLong() - previous.untilNanos() >= 0) {
-                notifyAll(); // a caller may have started to wait just before this late renewal
+                notifyAll(); // wake callers that began to wait after the previous deadline had passed
             }
             if (call.isPresent() && isWorkWaiting()) {
                 Optional<TimeoutException> overdue = call.get().takeReport(nanos.getAsLong());
@@ -183,8 +184,8 @@ public final class Participation implements Leadership {
             holder = Optional.empty();
             lostNanos = nanos.getAsLong();
             endingToken = token;
-            // Tell the working listeners from this thread, because another listener may be blocking the notification
-            // thread.
+            // Tell the listeners with running work to stop, directly from this thread. The notification thread may be
+            // blocked in another listener.
             working.forEach(listener -> announce(listener, 0));
             stopping.addAll(working);
             working.clear();
@@ -199,7 +200,8 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Marks a listener as expected. {@link #admit} adds the listener later, unless it has been removed in the meantime.
+     * Marks a listener as about to be added. A later call of {@link #admit} adds the listener, unless it has been
+     * removed in the meantime.
      */
     synchronized void expect(LeadershipListener listener) {
         expected.add(listener);
@@ -251,8 +253,9 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Tells the controller whether a task or a driver needs the leadership, and which hooks follow it. Elections prefer
-     * nodes with such work to nodes where a program only listens or polls.
+     * Tells the controller whether a task or a driver on this node needs the leadership, and reports the names of the
+     * hooks that start work when this node leads. Elections prefer nodes with such work to nodes where a program only
+     * listens or polls.
      */
     private void notifyWork() {
         boolean now = listeners.keySet().stream().anyMatch(Participation::isWork);
@@ -286,8 +289,8 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Returns true if a caller has found the leadership with this token expired. The result stays true even if a late
-     * renewal has extended the leadership since.
+     * Returns true if a caller has checked the leadership with this token, and found that its deadline had passed. The
+     * result stays true even if a late renewal has extended the leadership since.
      */
     boolean hasLapsed(long token) {
         return lapsedToken == token;

@@ -42,8 +42,8 @@ final class RemoteHookSession implements StoppableListener {
      *
      * @param node the name of the node that the driver polls
      * @param stop how long the driver may take to stop
-     * @param seal the exit proof digest that identifies leases that include the stop time. The driver is not started
-     *     under any other lease
+     * @param seal the exit proof digest in the holder record of a lease that allows for the driver's stop time. The
+     *     driver is started only under a lease with this digest
      */
     RemoteHookSession(DriverStatus how, String node, Duration stop, String seal, LongSupplier nanos) {
         this.name = how.name();
@@ -78,8 +78,9 @@ final class RemoteHookSession implements StoppableListener {
     }
 
     /**
-     * After a loss, waits until the driver has stopped. If the driver has stopped polling, it is assumed to have
-     * stopped once the time that this node last granted to it has elapsed.
+     * After a loss of the leadership, waits until the driver has stopped. Each response to a poll tells the driver how
+     * long it may keep working. A driver that has stopped polling is assumed to have stopped once that time has
+     * elapsed.
      */
     @Override
     public synchronized void changed(boolean leads, long token) {

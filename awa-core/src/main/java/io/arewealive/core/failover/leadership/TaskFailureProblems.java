@@ -57,8 +57,9 @@ final class TaskFailureProblems {
         for (Candidate each : candidates) {
             NodeStatus node = online.get(each.node());
             if (node != null && !each.shownFailure().isEmpty()) {
-                // A failure persists until it has settled. It also persists while the task fails only on this node,
-                // because elections then skip the node, which gets no chance to show that it has been repaired.
+                // A failure persists until it has settled, that is, until the task has had time to fail again and has
+                // not done so. A failure also persists while the task fails on this candidate but not on another one.
+                // Elections then skip this candidate, so it gets no chance to show that it has been repaired.
                 boolean persists = !each.isFailureSettled() || (each.hasFailed() && worksElsewhere);
                 boolean isMuted = mutes.nodes().contains(node.name());
                 String subject = each.group().isEmpty() ? "leadership " + leadership : "group " + each.group();

@@ -83,8 +83,8 @@ public final class LeaseLosses {
     }
 
     /**
-     * Records how late the thread that renews the leases woke up. A pause is remembered for twice its length, unless a
-     * longer pause replaces it.
+     * Records how late the thread that renews the leases woke up, which shows how long this process was paused. The
+     * pause is remembered for twice its length, unless a longer pause replaces it.
      */
     public synchronized void wokeUp(long lateNanos) {
         if (lateNanos > pauseNanos || now() - pauseEndNanos > 2 * pauseNanos) {
@@ -143,8 +143,8 @@ public final class LeaseLosses {
     }
 
     /**
-     * Returns the open incident if the next test write is due. Also samples the CPU throttling, and logs an incident
-     * that has been open for long.
+     * Returns the open incident if it is time for another empty write, which tests whether the incident is over. Also
+     * samples the CPU throttling, and logs an incident that has been open for a long time.
      */
     private synchronized Optional<Incident> takeAttempt() {
         throttling.sample(now());
@@ -233,9 +233,9 @@ public final class LeaseLosses {
         }
 
         /**
-         * Returns the end of a message that states the length of a gap between confirmed renewals, and the lease
-         * duration that would have been enough. That duration is 1.5 times the gap, because a gap may begin just before
-         * a renewal, when the holder can rely on only two thirds of its lease.
+         * Returns a message suffix that states the length of a gap between confirmed renewals, and the lease duration
+         * that would have been enough. That duration is 1.5 times the gap. The factor is needed because a gap may begin
+         * just before a renewal is due, when the holder can rely on only two thirds of its lease.
          */
         private static String sufficientLease(long gapNanos) {
             long lease = (long) Math.ceil(gapNanos * 1.5e-9);

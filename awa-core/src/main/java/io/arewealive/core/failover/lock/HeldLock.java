@@ -94,8 +94,8 @@ final class HeldLock implements ClusterLock {
         requireTime(atMost);
         synchronized (extension) {
             long sentNanos = nowNanos();
-            // Never shorten the lease: if that write had an unknown outcome, the shorter lease could expire while this
-            // node relies on the previous lease.
+            // Skip the write if the new lease would not last longer than the current one. If such a write had an
+            // unknown outcome, the shorter lease could expire while this node still relies on the current lease.
             if (term.covers(sentNanos, RenewedLease.Margins.ofLock(atMost)) || !beginExtension()) {
                 return isHeld();
             }

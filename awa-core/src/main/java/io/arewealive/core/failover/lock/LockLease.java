@@ -86,9 +86,9 @@ final class LockLease {
     }
 
     private void replace(LockHolder content, Duration time, Duration timeout, Consumer<Outcome> then) {
-        // Bind the key with the lock's expiry time to the new lease too, so that revoking the old lease deletes no key.
-        // Such a deletion would be the last change of the transaction. The outcome carries the revision of the last
-        // change, and that revision must belong to the lock's key.
+        // The lock has a second key, which holds its expiry time. Bind that key to the new lease too, so that revoking
+        // the old lease deletes no key. The outcome of a transaction carries the revision of its last change, and that
+        // change must be the write of the lock's own key, not a deletion.
         var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
         write(
                 List.of(new KvWrite.Grant(time), unknownEnd, set(content.withToken(token)), new KvWrite.Revoke(number)),

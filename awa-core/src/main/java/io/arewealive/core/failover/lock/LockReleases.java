@@ -30,13 +30,14 @@ final class LockReleases {
     private final Set<Release> open = ConcurrentHashMap.newKeySet();
 
     /**
-     * The open releases without a pending write. They are retried in order, so that a simulation can be replayed from
-     * its seed.
+     * The releases that the cluster has not confirmed yet and that have no pending write. The set keeps its insertion
+     * order, so that retries are deterministic and a simulation can be replayed from its seed.
      */
     private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /**
-     * When to close each lock that is kept for less than the minimum lease duration. Ordered, like {@link #waiting}.
+     * The locks that are kept for less than the minimum lease duration, each with the time at which to close it. The
+     * map keeps its insertion order, for the same reason as {@link #waiting}.
      */
     private final Map<HeldLock, Long> delayed = Collections.synchronizedMap(new LinkedHashMap<>());
 

@@ -45,9 +45,11 @@ final class LockTurns {
     }
 
     /**
-     * Wakes the first waiter of each lock that these changes may have made available. Only a deletion can give a caller
-     * its turn, and a later acquisition takes the turn away again. Called on the node's loop, which must not read
-     * records.
+     * Wakes the first waiter of each lock that these changes may have made available. A waiter can get its turn only
+     * when the lock's key or a place in the lock's queue is deleted. No waiter is woken if a later change in the list
+     * acquires the lock again.
+     *
+     * <p>Called on the node's event loop, which must not read records.
      */
     void changed(List<KvChange> changes) {
         if (waiters.isEmpty()) {

@@ -25,8 +25,8 @@ public final class NodeLocks {
     private final LockTurns turns;
 
     /**
-     * The running tasks in the order of their start, so that a simulation can be replayed from its seed. Iterate over a
-     * copy.
+     * The running tasks. The set keeps the order in which they started, so that a simulation can be replayed from its
+     * seed. Iterate over a copy.
      */
     private final Set<LockedTask> tasks = Collections.synchronizedSet(new LinkedHashSet<>());
 

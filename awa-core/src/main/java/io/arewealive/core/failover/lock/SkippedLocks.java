@@ -37,8 +37,8 @@ public final class SkippedLocks {
     }
 
     /**
-     * Records the result of a {@code tryLock} call. A later call that gets a definite answer removes the lock from the
-     * problem, because it shows that the application retries the work.
+     * Records the result of a {@code tryLock} call. If the call got a definite answer, the lock is no longer reported
+     * as skipped, because the call shows that the application retries the work.
      */
     public synchronized void attempted(String name, LockAttempt attempt) {
         if (!(attempt instanceof LockAttempt.Unavailable)) {

@@ -34,7 +34,8 @@ public record StoredLock(String name, Optional<String> holder, Optional<Instant>
             for (String name : page.children()) {
                 after = name;
                 if (WorkNames.isOfLock(name)) {
-                    // The listing has brought the local copy up to date.
+                    // A local read is enough, because the linearizable listing above has brought the local copy up to
+                    // date.
                     read(store, name, Consistency.LOCAL, timeout)
                             .ifPresent(
                                     lock -> all.add(new LockStatus(name, lock.holder(), lock.since(), lock.token())));

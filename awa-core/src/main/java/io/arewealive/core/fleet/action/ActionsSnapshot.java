@@ -76,8 +76,8 @@ public record ActionsSnapshot(
                             .assignment()
                             .filter(turn -> !isLost(turn, self))
                             .isEmpty()) {
-                // Always handle a lost action that was assigned to this node. If this node has restarted quickly, the
-                // other nodes do not notice that the action is lost.
+                // If the lost action was assigned to this node, always handle it here. After a quick restart of this
+                // node, the other nodes do not notice that the action is lost.
                 boolean wasOwn =
                         action.progress().assignment().map(Assignment::node).equals(Optional.of(self.node()));
                 if (wasOwn || ifDecidedHere(action, self).isPresent()) {
@@ -137,7 +137,8 @@ public record ActionsSnapshot(
      * Returns true if this node must refuse the action: the action is assigned to this node, but its command has to run
      * on another host. An action with a start condition is not refused; it waits for a node on the right host.
      *
-     * <p>Unlike other refusals, this one is made by the assigned node, because another node might not know this rule.
+     * <p>Other refusals are made by the node that {@link #ifDecidedHere} selects. This refusal is made by the assigned
+     * node, because the selected node might not know this rule.
      */
     private boolean isMisplaced(Action action, Assignment self) {
         return action.when().isEmpty()
@@ -379,8 +380,8 @@ public record ActionsSnapshot(
         String key = action.order().key();
         Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
-        // Prefer nodes on the right host only if all nodes report their host bindings, so that all nodes choose the
-        // same assignee.
+        // Prefer nodes on the right host only if every node reports which of its commands act on its own host.
+        // Otherwise the nodes might not all choose the same assignee.
         boolean isAgreed =
                 available.stream().allMatch(prober -> prober.bindings().isPresent());
         return available.stream()

@@ -71,7 +71,7 @@ public record SuccessorCheck(
         String otherPrimary = now.otherPrimary(action.order().key()).orElse(key);
         return new Step.Observe((primary, later) -> {
             // After a manual failover, the old primary and the successor may both be replicas of a third service. Wait
-            // for the next probes of the group to identify that service.
+            // for the next probes of the group, which show whether such a service is the primary now.
             if (isReplica(primary) && (found.state() == ReplicationState.REPLICATING || !otherPrimary.equals(key))) {
                 if (elapsed.compareTo(NEXT_PROBE_TIMEOUT) <= 0) {
                     return again;

@@ -121,9 +121,11 @@ final class CheckReceiver {
     }
 
     /**
-     * Sends the results in another node's response, if it contains any, to the origin of the run. A node puts results
-     * in its response only if the request came directly from the origin, so in that case this node is itself the
-     * origin.
+     * Handles the response of a node to which this node has forwarded a request. If the response contains results,
+     * sends them to the origin of the run.
+     *
+     * <p>A response contains results only if this node is itself the origin, because a node includes its results only
+     * when it responds to the origin. In all other cases, the responding node sends its results straight to the origin.
      */
     private void forwardResults(CheckBatch batch, Answer answer) {
         if (answer instanceof Answer.Given given

@@ -217,7 +217,7 @@ public final class CheckService implements AutoCloseable {
     /** Starts the check runs in the store that this node has not received yet. Returns immediately. Thread-safe. */
     public void snapshotChanged() {
         if (!context.snapshot().get().joined()) {
-            return; // start no runs until this node has caught up; it may not know yet that it is in maintenance
+            return; // not caught up yet, so this node may not know that it is in maintenance
         }
         context.records().snapshot().all(CheckBatch.RECORDS).forEach((id, batch) -> {
             if (!receiver.hasReceived(id)) {

@@ -207,7 +207,8 @@ public final class ActionExecutor {
 
     private void run(Action action, ActionAttempt step, RegistrySnapshot records) {
         long began = context.nanos().getAsLong();
-        // Start inside a stage of the future, so that an exception fails the attempt and releases its target.
+        // Start the action inside thenCompose, so that an exception completes the future. The attempt then fails
+        // normally, and its target is no longer marked as busy.
         var unused = CompletableFuture.completedFuture(action.order().key())
                 .thenCompose(key -> definitions
                         .apply(key)
@@ -327,7 +328,7 @@ public final class ActionExecutor {
             next = desired.stopped(action.order().type().expectsStopped());
         }
         next = action.order().type().role().map(next::withRole).orElse(next);
-        if (changes || !next.equals(desired)) { // this write also makes the monitoring node probe the target at once
+        if (changes || !next.equals(desired)) { // write even if unchanged, to make the monitoring node probe at once
             writes.add(records.desiredStateWrite(key, next));
         }
         if (next.stopped() && records.restarts(key).isPresent()) {

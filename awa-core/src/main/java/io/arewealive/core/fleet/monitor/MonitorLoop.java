@@ -260,7 +260,8 @@ public final class MonitorLoop {
                             key, records.desiredState(key).stopped(false))));
         } else if (decision instanceof TargetDecision.Restart restart) {
             if (all.isComplete() && hasRoomForAction(view)) {
-                // Submit one restart at a time, because each restart takes the next action id.
+                // Submit one restart at a time, because each restart takes the next action id. For that reason, all
+                // restarts use the same key here.
                 write(ActionRecords.LAST_ID.key(""), restart(target.definition(), restart.record(), view, all));
             }
         } else if (decision instanceof TargetDecision.RunAction run) {

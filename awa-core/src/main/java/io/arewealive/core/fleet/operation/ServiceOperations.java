@@ -215,7 +215,8 @@ public record ServiceOperations(OperationContext context) {
                             context.status().get(), context.clock().get())
                     .masterRules()
                     .isMaster(key);
-            // Delete a master's state record here. The records of other services are deleted automatically.
+            // Delete the state record here only for a master. The state records of other services are deleted
+            // automatically.
             if (isMaster && (revision != 0 || !registry.isMonitorable(key))) {
                 writes.add(ServiceRecords.STATES.deleteAt(registry.stateRevision(key), key));
                 registry.state(key)

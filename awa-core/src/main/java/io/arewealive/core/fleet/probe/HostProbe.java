@@ -13,8 +13,9 @@ interface HostProbe extends ObservingProbe {
 
     /**
      * Converts the result of {@link #look} to an {@link Observation}, and replaces the presence {@code ANSWERING} with
-     * {@code ABSENT}. A host probe contacts no server that could answer with an error. For example, a file that lacks
-     * the expected text is treated like a process that is not running.
+     * {@code ABSENT}. {@code ANSWERING} does not apply to a host probe, because the probe contacts no server that could
+     * answer with an error. For example, a file that lacks the expected text is treated like a process that is not
+     * running.
      */
     @Override
     default Observation observe(Instant now, Duration timeout) throws Exception {

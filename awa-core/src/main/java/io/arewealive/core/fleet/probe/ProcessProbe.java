@@ -151,7 +151,8 @@ final class ProcessProbe implements HostProbe {
     }
 
     /**
-     * Returns whether the word is a relative path that leads to the program from the working directory of the process.
+     * Returns true if the word is a relative path to the program, when it is resolved against the working directory of
+     * the process.
      */
     private static boolean isBeside(ProcessHandle process, String word, String real) {
         try {

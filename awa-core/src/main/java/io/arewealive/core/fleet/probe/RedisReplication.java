@@ -67,7 +67,7 @@ public final class RedisReplication implements ReplicationProbe.Source {
     }
 
     private static ReplicationState parse(List<String> info) {
-        if (info.contains("role:slave")) { // the link is up only after the initial sync
+        if (info.contains("role:slave")) { // Redis reports the link as up only after the initial sync
             return info.contains("master_link_status:up")
                     ? ReplicationState.REPLICATING
                     : ReplicationState.DISCONNECTED;

@@ -22,7 +22,8 @@ final class ReachabilityProblems {
 
     /**
      * The extra time before a node is reported as unable to reach a service, counted from when the service's state
-     * becomes stable. It lets a node that can reach the service again resume monitoring it.
+     * becomes stable. If the node can reach the service again, it uses this time to resume monitoring the service, and
+     * is not reported.
      */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
@@ -30,8 +31,8 @@ final class ReachabilityProblems {
 
     /**
      * Returns the time from which a node that cannot reach this service is reported as having a network problem. Before
-     * that time, the node may have handed the service over to another node only because the service itself was recently
-     * down.
+     * that time, the node's network may be fine: the node may have failed to reach the service, and handed it over to
+     * another node, only because the service itself was recently down.
      */
     static Instant shownFrom(ServiceRecord record) {
         return record.steadyFrom().plus(MARGIN);

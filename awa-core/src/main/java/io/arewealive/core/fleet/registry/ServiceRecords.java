@@ -199,8 +199,8 @@ public final class ServiceRecords {
     }
 
     /**
-     * Infers the presence from the state code and the problem text, for a record that has no presence field. Nodes of
-     * earlier versions do not store that field.
+     * Infers {@link ServiceRecord#presence} from the state code and the problem text. This is needed for records from
+     * nodes of earlier versions, which do not store that field.
      */
     private static Presence implied(StateCode code, Optional<String> problem) {
         return problem.filter(text -> text.matches("the certificate .*is valid until .*"))

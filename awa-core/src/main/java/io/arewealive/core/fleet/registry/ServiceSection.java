@@ -361,8 +361,9 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns a placeholder cause if the record is still marked as suppressed, although the known cause of its failure
-     * no longer applies. The placeholder keeps the failure muted until the monitoring node updates the record.
+     * Returns a placeholder cause that keeps a failure muted until the monitoring node updates the record. The
+     * placeholder is needed if the known cause of the failure, such as maintenance, no longer applies, but the record
+     * is still marked as suppressed.
      */
     private static Optional<String> remainingCause(
             String key, ServiceRecord record, RegistrySnapshot page, ClusterStatus status, Instant now) {

@@ -94,8 +94,8 @@ public record RepairRules(FleetView view) {
     }
 
     /**
-     * Returns true if the service runs on this node's host. The mere fact that this node has commands for the service
-     * counts as evidence only if those commands act on the local host.
+     * Returns true if the service runs on this node's host. If the service's host matches no node, the fact that this
+     * node has commands for the service is accepted as evidence, but only if those commands act on the local host.
      */
     boolean isAtHome(ServiceDefinition service) {
         String host = service.info().host();
@@ -110,10 +110,10 @@ public record RepairRules(FleetView view) {
 
     /**
      * Returns true if the service's stored state confirms the failure that this node has found. The stored state comes
-     * from the reporting node.
+     * from the reporting node, which is the one node that stores the service's state.
      *
-     * <p>No confirmation is needed, and the result is true, if another node is the reporting node and the probe
-     * examines the local host. That node's result says nothing about this node's host.
+     * <p>Also returns true, without a confirmation, if another node is the reporting node and the probe examines the
+     * local host. The reporting node's result then says nothing about this node's host.
      */
     boolean isAgreed(ServiceDefinition service, boolean isReporter) {
         return (!isReporter && service.handling().local().contains(Handling.PROBE))

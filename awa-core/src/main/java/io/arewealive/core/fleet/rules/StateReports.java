@@ -28,7 +28,10 @@ final class StateReports {
     private static final Duration LONG_INTERVAL = Duration.ofMinutes(5);
     private static final Duration PROBE_MARGIN = Duration.ofSeconds(3);
 
-    /** A placeholder for a known cause that no longer applies, but still suppresses alerts for a short time. */
+    /**
+     * A placeholder for a known cause, such as maintenance, that has just stopped applying. The placeholder keeps
+     * suppressing alerts for a short time.
+     */
     private static final Optional<String> RECENT_CAUSE = Optional.of("");
 
     private final ServiceDefinition definition;

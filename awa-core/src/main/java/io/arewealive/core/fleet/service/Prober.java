@@ -85,7 +85,8 @@ public record Prober(
      * Thaler and Ravishankar, 1996).
      */
     public static Optional<Prober> of(String service, Collection<Prober> available) {
-        // Consider reachability only if all nodes report it, so that all nodes choose the same monitor.
+        // Consider reachability only if every node that knows the service reports which services it cannot reach.
+        // Otherwise the nodes might not all choose the same monitor.
         boolean isAgreed = available.stream()
                 .filter(each -> each.services().contains(service))
                 .allMatch(each -> each.unreachable().isPresent());

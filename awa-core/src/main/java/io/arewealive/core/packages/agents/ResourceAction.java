@@ -20,8 +20,9 @@ public enum ResourceAction {
     }
 
     /**
-     * Returns the parameter that sets this action's timeout for one resource. The name differs from {@link #variable},
-     * because some agents have parameters with the variables' names.
+     * Returns the resource parameter that sets this action's timeout for one resource, such as {@code op_stop_timeout}.
+     * The name of the package {@link #variable} is not reused, because some agents have a parameter of their own with
+     * that name.
      */
     public String parameter() {
         return "op_" + word() + "_timeout";

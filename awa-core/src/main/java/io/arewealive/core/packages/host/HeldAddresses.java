@@ -28,8 +28,8 @@ public final class HeldAddresses {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
     /**
-     * How long to wait for an ARP reply. Hosts respond within a few milliseconds. The later checks can afford to wait
-     * longer, because clients are already being served.
+     * How long to wait for an ARP reply while an address is being assigned or announced. Hosts respond within a few
+     * milliseconds. The later conflict checks use a longer timeout, because by then clients are already being served.
      */
     private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(100);
 
@@ -43,8 +43,8 @@ public final class HeldAddresses {
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(LIFETIME_SECONDS) / 3;
     private static final int ANNOUNCEMENTS = 3;
     /**
-     * The number of renewals between two repeated announcements. Without these, a router that has missed the first
-     * announcements would keep using the previous host for hours.
+     * The number of address renewals after which the addresses are announced to the network again. Without repeated
+     * announcements, a router that has missed the first ones would keep using the previous host for hours.
      */
     private static final int REFRESH_ROUNDS = 30;
     /** The number of renewals between two checks for another host that uses an address. */
@@ -256,8 +256,8 @@ public final class HeldAddresses {
 
     /**
      * Checks whether another host uses one of the addresses. A conflict in the first check becomes a {@link #problem},
-     * so the other host keeps the address. A later conflict is only reported, and the address is announced again to
-     * bring clients back.
+     * which means that the other host keeps the address. A conflict in a later check is only reported, and this host
+     * announces the address again to bring clients back.
      */
     private void findConflict(boolean isFirst) throws InterruptedException {
         Optional<String> found = Optional.empty();

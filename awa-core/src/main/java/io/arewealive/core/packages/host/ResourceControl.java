@@ -271,9 +271,11 @@ record ResourceControl(
         }
 
         /**
-         * Stops a resource if it is already running, and returns the failure, if any. A resource that was started
-         * manually since the last probe must not be adopted. If an earlier resource of the package mounts a file
-         * system, the adopted resource would keep using the directory beneath the mount.
+         * Stops a resource that is already running when the package starts. Returns the failure of that stop, if any.
+         *
+         * <p>The resource may have been started manually since the last probe, and must not simply be left running. If
+         * an earlier resource of the package mounts a file system, the running resource would keep using the directory
+         * that the mount hides.
          */
         private Optional<Execution> stopIfRunning(Resource resource) throws InterruptedException {
             if (!runs(stateOf(resource, call(resource, ResourceAction.MONITOR, Duration.ZERO)))) {
@@ -294,7 +296,7 @@ record ResourceControl(
                     Files.writeString(run.unstarted(index), "");
                 }
             } catch (IOException e) {
-                // Without their marker files, the resources count as started.
+                // Ignore the failure. Without their marker files, the resources count as started.
             }
         }
 

@@ -51,14 +51,15 @@ public final class StopSupervisor implements AutoCloseable {
     static final String SUCCESSOR_MARK = "next";
 
     /**
-     * The extension of the file that holds the extended deadline of a stop, as a value of /proc/uptime in hundredths of
-     * a second.
+     * The file name extension of the file that holds the postponed deadline of a stop. The deadline is a value of
+     * /proc/uptime, in hundredths of a second.
      */
     static final String EXTENSION = "extension";
 
     /**
-     * The extension of the file that holds the time at which a run's units are killed. It must not be {@code deadline},
-     * because the {@link Watchdog} resets the host for any expired file with that extension in the same directory.
+     * The file name extension of the file that holds the time at which a run's systemd units are killed. The extension
+     * must not be {@code deadline}: the {@link Watchdog} uses the same directory, and resets the host when the time in
+     * any {@code deadline} file has passed.
      */
     private static final String KILL_TIME = "kill-at";
 
@@ -302,8 +303,8 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /**
-     * Returns how long ago this supervisor, or the one that it replaced, first found a registered package stopped;
-     * empty if it has not.
+     * Returns how long ago a registered package was first found stopped, either by this supervisor or by the supervisor
+     * that it replaced. Empty if the package has not been found stopped.
      */
     public Optional<Duration> stoppedFor(long token) {
         try {

@@ -87,8 +87,10 @@ public final class Watchdog implements AutoCloseable {
     }
 
     /**
-     * Deletes the deadline files of earlier runs. Throws an exception if the watchdog is about to reset the host for a
-     * run that a previous process left behind: other nodes rely on that reset, and opening the device would prevent it.
+     * Deletes the deadline files of earlier runs.
+     *
+     * <p>Throws an exception if the watchdog is about to reset the host because a previous process has not stopped a
+     * run. Other nodes rely on that reset, and opening the watchdog device now would prevent it.
      */
     private void forgetPreviousRuns() throws IOException {
         try (DirectoryStream<Path> files =

@@ -18,7 +18,8 @@ public record HostGuard(boolean byAgent, Duration resetTime) {
      */
     public static HostGuard of(PackageDefinition definition, boolean hasAgents, Duration resetTime) {
         if (definition.watchdog() && definition.agentsFirst() && hasAgents) {
-            // With a fence agent, the lease does not include the stop time, so add that time to the reset time.
+            // Add the stop time to the reset time, because the lease does not include the stop time if there is a fence
+            // agent; see leaseExtension.
             return new HostGuard(true, resetTime.plus(definition.stopAllowance()));
         }
         return definition.watchdog()
@@ -32,7 +33,8 @@ public record HostGuard(boolean byAgent, Duration resetTime) {
 
     /**
      * Returns the time that is added to the package's lease to allow for the stop. With a fence agent, only a minimal
-     * time is added: a takeover then requires fencing or a stop report, so waiting for the stop gains nothing.
+     * time is added. Other nodes then take over only after fencing or a stop report, so making them wait for the stop
+     * timeout too would gain nothing.
      */
     public Duration leaseExtension(PackageDefinition definition) {
         return byAgent ? PackageDefinition.ADDRESSES_REMOVED : definition.stopAllowance();

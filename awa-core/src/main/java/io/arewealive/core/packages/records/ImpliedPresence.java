@@ -22,7 +22,10 @@ import java.util.UUID;
 record ImpliedPresence(
         PackageDefinition definition, LeadershipState leadership, Collection<Presence> stored, List<NodeStatus> nodes) {
 
-    /** Returns a presence for the node on which the package may be running although no stored presence says so. */
+    /**
+     * Returns the implied presence, if any. A presence is implied if the report or the leadership shows that the
+     * package may be running on a node, but no stored presence says so.
+     */
     Optional<Presence> find(Optional<PackageReport> report) {
         return report.filter(last -> last.mayRun() && isUnrecorded(last.token()) && !wasReleased(last))
                 .map(this::of)
@@ -49,8 +52,8 @@ record ImpliedPresence(
     }
 
     /**
-     * Returns true if the report's lease was released rather than expired. A lease is released early only when the
-     * package is stopped.
+     * Returns true if the lease under which the report was written has been released, as opposed to having expired. A
+     * release proves that the package is stopped, because a node releases its lease only after the stop.
      */
     private boolean wasReleased(PackageReport report) {
         return report.state() != PackageState.BLOCKED

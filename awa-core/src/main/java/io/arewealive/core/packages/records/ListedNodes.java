@@ -85,8 +85,9 @@ public record ListedNodes(Map<String, NodeId> ids) {
     }
 
     /**
-     * Writes a record if it has changed, and otherwise only requires its revision. This avoids needless probes, because
-     * every write of the definition or the desired state starts a new probe round.
+     * Returns a write of the record if it has changed. Otherwise returns only a condition that the record still has its
+     * revision. An unchanged record is not rewritten, because every write of the definition or the desired state makes
+     * all nodes probe the package again.
      */
     private static <T> KvWrite writeIfChanged(PackageView view, RecordType<T> type, T stored, T next) {
         long revision = view.records().revision(type, view.name());

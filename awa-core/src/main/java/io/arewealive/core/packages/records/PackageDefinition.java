@@ -123,8 +123,9 @@ public record PackageDefinition(
     }
 
     /**
-     * Returns true if a stop may become a {@link SlowStop}. A stop timeout below the default for a systemd unit rules
-     * that out, because an operator must have chosen it.
+     * Returns true if a stop may outlast the stop timeout as a {@link SlowStop}. This requires a control script, and a
+     * stop timeout that is at least the default for a systemd unit. A shorter timeout is not extended, because an
+     * operator must have chosen it.
      */
     public boolean mayStopSlowly() {
         return scripted && stop.compareTo(UNIT_STOP) >= 0;

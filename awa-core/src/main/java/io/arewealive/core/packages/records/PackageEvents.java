@@ -49,7 +49,10 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
                 kept.isMissed() && !alerts(said.state()) ? List.of() : List.of(notice(name, said, before, runs))));
     }
 
-    /** Returns the report and the event for the alert that no node runs the package although it should run. */
+    /**
+     * Returns the report and the event that accompany the alert for a package that should be running, but that no node
+     * runs.
+     */
     public static PackageEvents missed(String name, PackageReport last) {
         String message = "no node runs " + name
                 + last.problem().map(problem -> "; last problem: " + problem).orElse("");

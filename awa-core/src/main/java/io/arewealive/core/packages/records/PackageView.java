@@ -297,8 +297,16 @@ public final class PackageView {
     }
 
     /**
-     * Returns the presences in which the package may be running. A presence on a lost node is omitted once its lease
-     * has expired, unless better evidence of the stop, such as fencing, can be expected.
+     * Returns the presences in which the package may be running.
+     *
+     * <p>A presence on a lost node is normally omitted once its lease is gone. There are two exceptions:
+     *
+     * <ul>
+     *   <li>The package {@linkplain Presence#outlastsNode outlasts its node}, so a timeout does not prove a stop.
+     *   <li>The run has a fence or a watchdog, or the presence has a problem. Better evidence of the stop can then be
+     *       expected. This exception does not apply in the state {@code UNANSWERED}, where the node has merely failed
+     *       to answer a probe.
+     * </ul>
      */
     public Stream<Presence> unconfirmed() {
         return presences()

@@ -22,8 +22,8 @@ public record PackageWrites(PackageView view) {
     public Change presence(Presence next) {
         Optional<Presence> previous = view.presence(next.node());
         List<KvWrite> writes = new ArrayList<>(List.of(requireDefinition(), put(next)));
-        // If the package is stopped, also mark the node's report as halted. Otherwise the report would again imply a
-        // presence in which the package may be running.
+        // If the package is stopped on the node, also mark that node's report as halted. Otherwise ImpliedPresence
+        // would conclude from the report that the package may still be running there.
         if (!next.mayRun()) {
             previous.flatMap(this::reportOf)
                     .filter(PackageReport::mayRun)
@@ -71,8 +71,8 @@ public record PackageWrites(PackageView view) {
     }
 
     /**
-     * Returns the change that marks a report as blocked, for a node that runs an earlier version. Such a node can clear
-     * a blocked report itself, but cannot clear a stored presence.
+     * Returns the change that marks the package's report as blocked. It is used instead of a presence if the blocking
+     * node runs an earlier version. Such a node can clear a blocked report itself, but cannot clear a stored presence.
      */
     public Optional<Change> blockedReport(String why) {
         return view.report()

@@ -73,8 +73,8 @@ public record Presence(
      * @param name the node's name at that time
      * @param address the host name or address of the node's machine
      * @param incarnation the node's incarnation; 0 if the node has not written the record itself
-     * @param facts the reported facts, which are updated only while the package is started or stopped. In other states,
-     *     each change of the record would delay fencing
+     * @param facts the facts that the node has reported. They are updated only while the package is started or stopped.
+     *     In the other states the node may have to be fenced, and each change of the record would delay the fencing
      */
     public record Host(NodeId id, String name, String address, long incarnation, HostFacts facts) {
         public Host(NodeId id, String name, String address, long incarnation) {
@@ -147,8 +147,8 @@ public record Presence(
         }
 
         /**
-         * Returns a copy for a run that is over. The copy has no guard, because the guard does not cover anything that
-         * is found on the node later.
+         * Returns a copy for a run that is over. The copy has no {@link HostGuard}, because the guard applies only to
+         * this run, and not to a running package that a probe finds on the node later.
          */
         public Run over() {
             return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "");

@@ -16,8 +16,9 @@ public record CallResult(Kind kind, String message) {
     public enum Kind {
         OK,
         /**
-         * A check has found a fault that does not warrant a stop, the status command of a probe cannot be run, or a
-         * search has found the package running.
+         * One of three findings: a check has found a fault that does not warrant a stop; a probe could not run the
+         * status command; or a {@linkplain PackageDecision.FindStray search for a stray run} has found the package
+         * running.
          */
         IMPAIRED,
         /** The status command of a probe has said neither that the package runs nor that it is stopped. */

@@ -28,8 +28,8 @@ public final class CandidacyRules {
     private final MaintenanceMove maintenanceMove = new MaintenanceMove();
 
     /**
-     * The predecessors on which the current run depends. A predecessor that is defined during the run counts only once
-     * it has started.
+     * The predecessors on which the current run depends. A predecessor is a package that must be running before this
+     * package starts. If a predecessor is added while this package is running, it is included only once it has started.
      */
     private final Set<String> obeyedPredecessors = new HashSet<>();
 
@@ -91,8 +91,11 @@ public final class CandidacyRules {
 
     /**
      * Returns true if an operator has moved the package to this node while this node is pausing after a failure of the
-     * package. This node must not become a candidate until the pause is over. Otherwise the holder would stop the
-     * package for a node that cannot claim it yet, and the holder attempts each move only once.
+     * package.
+     *
+     * <p>This node must then not become a candidate until the pause is over. Otherwise the holder would stop the
+     * package to hand it over, although this node cannot claim it yet. The move would be lost, because the holder
+     * attempts each move only once.
      */
     private boolean isMovedHereTooSoon(PackageStep step) {
         return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
@@ -110,9 +113,11 @@ public final class CandidacyRules {
     }
 
     /**
-     * Returns true if this node may join the election now. The package must first be recorded as stopped or kept on
-     * this node, because joining releases the lease of this node's previous process. This node also gives a preferred
-     * node a short time to join first.
+     * Returns true if this node may join the election now.
+     *
+     * <p>Joining releases the lease of this node's previous process. The records must therefore first show that the
+     * package is stopped on this node, or that it was deliberately left running here ({@code KEPT}). In addition, this
+     * node waits a short time for a preferred node to join first.
      */
     private boolean mayEnter(PackageStep step) {
         if (step.isKeptHere()) {
@@ -168,8 +173,9 @@ public final class CandidacyRules {
     }
 
     /**
-     * Records that the run has failed on this node, which ends the {@link MaintenanceMove}. The package now leaves
-     * because of the failure and not because of this node's maintenance, so it must not return.
+     * Records that the run has failed on this node, which ends the {@link MaintenanceMove}. The package now leaves this
+     * node because of the failure, not because of the node's maintenance, so the package must not return during the
+     * maintenance.
      */
     void runFailed() {
         maintenanceMove.end();

@@ -43,9 +43,14 @@ final class FenceRules {
     /**
      * Returns true if an online node must be powered off because its stop has failed.
      *
-     * <p>A package that a probe has merely found is no reason, because the probe may be wrong on all nodes. A node in
-     * maintenance is not fenced, because an operator is working on it. Fencing must also not cost the quorum, because
-     * hanging storage makes the stops of several hosts fail.
+     * <p>A node is not powered off in these cases:
+     *
+     * <ul>
+     *   <li>A probe has merely found the package running there. The probe may be wrong on all nodes.
+     *   <li>The node is in maintenance, so an operator is working on it.
+     *   <li>Powering off all nodes with a failed stop would cost the quorum. Hanging storage makes the stops of several
+     *       hosts fail at once.
+     * </ul>
      */
     static boolean isDueAfterFailedStop(PackageStep step, Presence presence) {
         PackageView view = step.view();
@@ -170,8 +175,8 @@ final class FenceRules {
     }
 
     /**
-     * Returns true if the fence has become unnecessary. This is checked before and during the call. A fence that has
-     * already succeeded is always recorded.
+     * Returns true if fencing has become unnecessary. This is checked before and during the fence call. Returns false
+     * once the call has succeeded, so that a successful fence is always recorded.
      */
     private boolean isUnneeded(PackageStep step, Target fence) {
         PackageView view = step.view();

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Tracks a package that moves away because this node is in maintenance. The package may return only during that move,
- * because afterward the operator starts working on the host. Not thread-safe.
+ * Tracks a package that moves away because this node is in maintenance. If the package fails on the other nodes, it may
+ * return to this node, but only while that move is in progress. After the move, the operator starts working on the
+ * host. Not thread-safe.
  */
 final class MaintenanceMove {
     /** When the package last ran on this node during the node's maintenance; empty if the move is over. */

@@ -41,8 +41,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     private static final Duration LINK_DELAY = Duration.ofSeconds(2);
 
     /**
-     * How long a group member must be unusable on this node before the group moves. The delay lets the node receive the
-     * file of a new package, or probe the package again on a file system that has just been mounted.
+     * How long a package of a group must be unusable on this node before the whole group moves. The delay gives the
+     * node time to receive the file of a new package, or to probe the package again on a file system that has just been
+     * mounted.
      */
     private static final Duration UNUSABLE_DELAY = Duration.ofSeconds(15);
 
@@ -111,8 +112,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns true if the package can be restarted on this node during its maintenance. Every node must be available to
-     * probe, because in maintenance an absent node's record does not prove that the package is stopped there.
+     * Returns true if the package can be restarted on this node during the package's maintenance. Among other
+     * conditions, all other nodes must be available to probe the package. The record of an absent node does not prove
+     * that the package is stopped there, because an operator may start a package manually during its maintenance.
      */
     boolean canResume(String name) {
         PackageView view = packages.view(name);
@@ -150,9 +152,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns true if this node's maintenance keeps the package away. A node in maintenance starts no packages, and
-     * hands over its running packages unless no other node can run them. It takes a package back if the package has
-     * failed on all other nodes.
+     * Returns true if this node must not run the package because the node is in maintenance. A node in maintenance
+     * starts no packages, and hands over its running packages unless no other node can run them. As an exception, the
+     * node takes a package back during the {@link MaintenanceMove} if the package has failed on all other nodes.
      */
     private boolean isKeptAwayByMaintenance(String name, boolean mayReturn) {
         if (!packages.isNode(packages.self(), PackagesSnapshot::isInMaintenance)) {
@@ -166,9 +168,11 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns true if this node, on which the package has failed, should withdraw in favor of a node in maintenance
-     * that offers to take the package back. A node in maintenance comes last in the election, so nodes whose starts
-     * fail slowly would otherwise take turns forever.
+     * Returns true if this node should withdraw from the election in favor of a node in maintenance. That is the case
+     * if the package has failed on this node, and the node in maintenance offers to take the package back.
+     *
+     * <p>The withdrawal is needed because a node in maintenance comes last in the election. Nodes whose starts take a
+     * long time to fail would otherwise take turns forever.
      */
     private boolean yieldsToReturningNode(String name) {
         Destinations destinations = destinations(name);
@@ -226,7 +230,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         List<String> group = group(name);
         String chooses = group.get(0);
         if (!chooses.equals(name)) {
-            // A running package stays until the group has another node.
+            // This package follows the first package of its group. If it is already running here, it stays until the
+            // first package has a holder on another node.
             return (isHere(chooses) || (isHere(name) && packages.holder(chooses).isEmpty())) && isFree(name);
         }
         return group.stream()
@@ -283,7 +288,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return failedBeside(name).or(() -> unusableBeside(name)).or(() -> better(name));
     }
 
-    /** Returns the candidates that are known to have all the links that the package's group lacks on this node. */
+    /**
+     * Returns the candidates with better network links than this node. For each package of the group whose link is down
+     * on this node, such a candidate must have reported that its own link is up.
+     */
     private List<String> nodesWithBetterLink(String name) {
         List<String> cutOff = group(name).stream()
                 .filter(each -> packages.reportsLink(each, packages.self(), HostFacts.Link.DOWN))
@@ -428,8 +436,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns how long the stop order may delay a node's stop supervisor, which sends its report only when all packages
-     * are stopped.
+     * Returns how long a node's stop supervisor may have to wait for dependent packages to stop. The wait delays the
+     * supervisor's report, which is sent only when all packages on the node are stopped.
      */
     Duration longestStopDelay(NodeId node) {
         return packages.definitions().keySet().stream()
@@ -443,8 +451,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns the packages that the stop supervisor must stop before this one. The set is empty while a node with an
-     * earlier version could take over, because that node would not allow for the delay.
+     * Returns the dependent packages that the stop supervisor must stop before this package. The set is empty while a
+     * node with an earlier version could take over, because that node would not wait the extra time that these stops
+     * take.
      */
     public Set<String> stoppedBefore(String name) {
         Set<String> followers = relations.allFollowers(name);

@@ -69,8 +69,9 @@ record PackageStep(
     }
 
     /**
-     * Returns true if a successful fence proves that the package is stopped. That requires a fence agent or a declared
-     * fence command, because a script that ignores the argument {@code fence} also succeeds.
+     * Returns true if a successful fence proves that the package is stopped. That requires a fence agent, or a package
+     * definition that declares a fence command. Without that declaration a success proves nothing, because a control
+     * script that ignores the argument {@code fence} also succeeds.
      */
     boolean hasRealFence(Presence presence) {
         return view.definition().fences() || usesAgent(presence);

@@ -116,8 +116,9 @@ public record PackagesSnapshot(
      */
     boolean hasReported(PackageView view, NodeId node) {
         long known = incarnationOf(node);
-        // Accept a newer incarnation from a node that is not monitored directly. In a large cluster, a restarted node's
-        // record can arrive long before the facts that announce its new incarnation.
+        // If this node does not monitor the other node directly, also accept a report from a newer incarnation than the
+        // known one. In a large cluster, a restarted node's record can arrive long before this node learns of the new
+        // incarnation.
         boolean isDistant = view.row(node).flatMap(NodeStatus::reportedBy).isPresent();
         return view.presence(node)
                 .filter(each -> each.state() == Presence.State.OVERRULED

@@ -19,8 +19,9 @@ import java.util.Optional;
  */
 record PlannedStop(long sinceNanos, Instant since, Duration limit) {
     /**
-     * How long a stop runs before it is recorded as slow. Most stops finish sooner and need no record. A longer delay
-     * would widen the window in which a partition can cause a second run.
+     * How long a stop runs before it is recorded as slow. Most stops finish sooner and need no record. The delay is
+     * short because, until the record is stored, a partition can let another node start the package while it is still
+     * stopping here.
      */
     private static final Duration RECORD_DELAY = Duration.ofSeconds(2);
 

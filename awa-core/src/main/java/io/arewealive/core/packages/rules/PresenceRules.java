@@ -26,8 +26,9 @@ final class PresenceRules {
     }
 
     /**
-     * Remembers a late stop, which a node without a quorum can only report later. Called before the results of calls
-     * are applied.
+     * Remembers whether the package was still running here when other nodes may already have presumed it stopped. Such
+     * a late stop must be remembered because a node without a quorum cannot report it right away. Called before the
+     * results of calls are applied.
      */
     void observe(PackageStep step) {
         State stored = stored(step).state();
@@ -108,7 +109,8 @@ final class PresenceRules {
 
     /**
      * Returns the presence for a package that the previous process has left running. Adds a problem if this node has no
-     * control, because it can then neither supervise nor stop the package.
+     * usable {@code PackageControl}, such as a control script, because the node can then neither supervise nor stop the
+     * package.
      */
     private static Presence ofKept(PackageStep step, Presence stored) {
         if (step.hasControl()) {
@@ -122,7 +124,8 @@ final class PresenceRules {
 
     private Presence ofProbe(PackageStep step, Presence stored) {
         boolean hadRun = stored.mayRun() && stored.state() != State.UNANSWERED;
-        // Drop a watchdog guard, because the watchdog is not armed after the host has been reset.
+        // Keep the guard of an earlier run only if it does not use the watchdog. The watchdog is no longer armed after
+        // the host has been reset.
         Presence.Run found = hadRun && !stored.run().guard().byWatchdog()
                 ? stored.run().unsupervised()
                 : stored.run().over();

@@ -89,8 +89,9 @@ final class ProbeRules {
                         .own()
                         .filter(own -> own.state() == Presence.State.STOPPED)
                         .isPresent();
-        // A closing node keeps probing, because it may stay up for another package while other nodes wait for its
-        // probes. However, a probe must not delay the recording of this node's own stop.
+        // Do not probe while this node is closing and its own stop has not been recorded yet, because a probe would
+        // delay that record. Apart from that, a closing node keeps probing. It may stay up for another package while
+        // other nodes wait for its probes.
         boolean awaitsRecord = step.local().isClosing()
                 && step.view()
                         .own()
@@ -198,8 +199,8 @@ final class ProbeRules {
             return;
         }
         if (result.kind() != CallResult.Kind.IMPAIRED && step.local().isClosing() && !isStray()) {
-            // Discard the result, because the host may be shutting down. If this node reported a possible run and then
-            // left, it would be fenced.
+            // This node is closing, so discard the result: the host may be shutting down. If this node reported that
+            // the package may be running and then left the cluster, it would be fenced.
             pause(step, MAX_RETRY);
             return;
         }
@@ -257,8 +258,8 @@ final class ProbeRules {
     }
 
     /**
-     * Records that a run has stopped. The stop has verified the package's state, so a node maintenance that ended
-     * during the run requires no new probe.
+     * Records that a run has stopped. The end of this node's maintenance normally requires a new probe. If the
+     * maintenance ended during the run, no probe is needed, because the stop has verified the package's state.
      */
     void runEnded(long inRound) {
         wasNodeInMaintenance = false;

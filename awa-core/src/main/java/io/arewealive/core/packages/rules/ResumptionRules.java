@@ -18,8 +18,9 @@ final class ResumptionRules {
     private static final Duration CLOSE_DELAY = Duration.ofSeconds(3);
 
     /**
-     * The time allowed for the election, in addition to the status timeout. After that, the resumption is abandoned,
-     * because the probes are too old, and nodes with an earlier version never probe for it.
+     * The time that a resumption allows for the election, in addition to the status timeout. If the package has not
+     * started by then, the resumption is abandoned. The probe results are too old by that time, and nodes with an
+     * earlier version never probe for a resumption.
      */
     private static final Duration START_MARGIN = Duration.ofSeconds(15);
 

@@ -58,8 +58,9 @@ final class RunRules {
     private OptionalLong keepNanos = OptionalLong.empty();
 
     /**
-     * True while the run may not be registered with the stop supervisor. The flag is set before a run is detached, and
-     * stays set until after the adoption.
+     * True while the package may be running without being registered with the stop supervisor. The flag is set before a
+     * closing server detaches from a run to leave the package running. In the server's next process, the flag is set
+     * until the package has been adopted.
      */
     private boolean isKept;
 
@@ -126,8 +127,9 @@ final class RunRules {
             return phase == Phase.DETACHING;
         }
         keepNanos = OptionalLong.of(keepNanos.orElse(step.nanos()));
-        // Mark the run as kept only after the presence says STARTED. A KEPT presence that is left from an adoption does
-        // not count, because the write that replaces it may be in flight.
+        // Mark the run as kept only after the stored presence says STARTED. The presence may still say KEPT from before
+        // this process adopted the package. That state does not count, because the write that replaces it may be in
+        // flight.
         isKept |= isRecorded(step);
         if (isKept && isRunning() && isRecorded(step)) {
             phase = Phase.DETACHING;
@@ -160,8 +162,9 @@ final class RunRules {
     private boolean mayStart(PackageStep step, Lease lease) {
         if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())
                 || step.local().hasExpiredSupervisor()) {
-            // Give up a lease that was claimed for a stop supervisor that has since expired or been replaced. That
-            // supervisor's exit proof would make other nodes release the lease.
+            // Give up the lease if it was claimed with the digest of a stop supervisor that has since expired or been
+            // replaced. When that supervisor sends its exit proof, other nodes release the lease, so no run may start
+            // under it.
             candidacy.resign(step, SHORT_DELAY);
             return false;
         }
@@ -183,8 +186,9 @@ final class RunRules {
     }
 
     /**
-     * Begins to announce a run. Except for an adoption, this waits until the presence says that the package is stopped,
-     * so that a delayed write of an earlier stop cannot follow the announcement.
+     * Begins to announce a run in this node's presence. Unless the run adopts a running package, does nothing until the
+     * stored presence says that the package is stopped. Otherwise a delayed write that records an earlier stop could be
+     * applied after the announcement.
      */
     private void announce(PackageStep step, Lease lease) {
         isKept = awaitsAdoption(step);
@@ -244,8 +248,8 @@ final class RunRules {
     }
 
     private void watch(PackageStep step, Lease lease) {
-        // Stop the package if the stored presence no longer says STARTED or KEPT. The stop supervisor may have tried to
-        // stop the package, successfully or not, even though this node still holds the lease.
+        // Stop the package if the stored presence no longer says STARTED or KEPT. This can happen even though this node
+        // still holds the lease: the stop supervisor may have tried to stop the package, successfully or not.
         if (step.view()
                 .own()
                 .filter(own -> own.state() != Presence.State.STARTED && own.state() != Presence.State.KEPT)
@@ -283,8 +287,9 @@ final class RunRules {
     }
 
     /**
-     * Returns an impaired result instead of the check's result if the link is down. This waits until the presence
-     * reports the lost link, so that the status can distinguish a lost link from a package failure.
+     * Returns an impaired result if the network link is down, and otherwise the check's own result. The result is
+     * replaced only once the stored presence reports the lost link, so that the status can distinguish a lost link from
+     * a package failure. It is not replaced while the package is in maintenance.
      */
     private static CallResult withLink(PackageStep step, CallResult check) {
         return step.local().facts().link() == HostFacts.Link.DOWN
@@ -354,7 +359,8 @@ final class RunRules {
             phase = Phase.RUNNING;
             runningNanos = step.nanos();
             isKept = false;
-            // In maintenance no check follows, so the result of the start takes its place.
+            // No check follows the start while the package is in maintenance, so use the result of the start as the
+            // last check result.
             lastCheck = step.view().isInMaintenance() ? Optional.of(result) : Optional.empty();
             callAfter(step, Duration.ZERO);
         } else {

@@ -137,8 +137,8 @@ final class TakeoverRules {
     }
 
     /**
-     * Revokes the lease of a process that is gone and is not running the package, because the lease of a frozen package
-     * would never expire.
+     * Proposes to revoke the lease of a holder whose process is gone, if the package is known to be stopped on that
+     * node. This is needed because the lease of a frozen package would never expire.
      */
     private Optional<Proposal> releaseUnusedLease(PackageStep step) {
         PackageView view = step.view();
@@ -166,8 +166,8 @@ final class TakeoverRules {
     private Optional<Proposal> resolve(PackageStep step, Presence presence) {
         PackageView view = step.view();
         NodeId node = presence.node();
-        // A node that has not answered a probe and is now gone counts as if it had never been online, so the holder
-        // presumes that the package is stopped there.
+        // If a node has not answered a probe and is now gone, the holder presumes that the package is stopped on that
+        // node. The node is treated as if it had never been online.
         if (presence.state() == State.UNANSWERED) {
             return step.isHolder() && !step.isReporting(node)
                     ? write(step, presence.in(State.PRESUMED))
@@ -197,8 +197,9 @@ final class TakeoverRules {
     }
 
     /**
-     * Fences the lost holder of a frozen package, or else records a problem. Any node records the problem, because the
-     * lost node keeps its lease, so there is no other holder that could raise the alert.
+     * Fences the lost holder of a frozen package. If fencing is not possible, records a problem instead. Any node may
+     * record the problem, not only a holder: the lost node keeps its lease, so no new holder exists that could raise
+     * the alert.
      */
     private Optional<Proposal> resolveFrozen(PackageStep step, Presence presence) {
         if (canFence(step, presence)) {
@@ -253,9 +254,10 @@ final class TakeoverRules {
     /**
      * Proposes to record the package as presumably stopped.
      *
-     * <p>If a failed stop is already recorded, the stop supervisor's digests are removed from the presence, so that the
-     * same failure does not count again after the watchdog reset. Otherwise the digests are kept, because a failure
-     * report that arrives later shows that the host was not reset.
+     * <p>The presence has digests that identify the reports of its stop supervisor. If a failed stop is already
+     * recorded, these digests are removed, so that the same failure report does not count again after the watchdog has
+     * reset the host. Otherwise the digests are kept, because a failure report that arrives later shows that the host
+     * was not reset.
      */
     private static Proposal presume(PackageStep step, Presence silent) {
         Presence.Run run = silent.state() == State.STOP_FAILED ? silent.run().unsupervised() : silent.run();

@@ -118,7 +118,8 @@ public final class CrashNotifier implements AutoCloseable {
             while (!isClosed()) {
                 boolean lasted = watchProcess();
                 pause = lasted ? pollInterval : Backoff.next(pause, MAX_RESTART_DELAY);
-                // Check again before waiting, because watchProcess may have consumed the signal from close().
+                // Check again before waiting. The wake-up signal from close() may already have been consumed in
+                // watchProcess, and would then not end this wait.
                 if (!isClosed()) {
                     awaitChange(pause);
                 }

@@ -12,9 +12,9 @@ import java.util.Set;
  * Records an unknown outcome for runs whose process has exited or whose lease has expired. This node does so even for
  * jobs that it has not registered.
  *
- * <p>After a process exit, the write also releases the lease, so that the next run need not wait for the lease to
- * expire. Nodes with older AWA versions depend on the write too: without it, they would wait for the run for as long as
- * the run's node is online.
+ * <p>After a process exit, the write that records the outcome also releases the run's lease, so that the next run need
+ * not wait for the lease to expire. Nodes with older AWA versions need the recorded outcome too. Without it, they would
+ * wait for the run to finish for as long as the run's node is online.
  */
 final class AbandonedRuns {
 

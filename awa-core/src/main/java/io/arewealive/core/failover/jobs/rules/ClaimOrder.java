@@ -46,7 +46,8 @@ final class ClaimOrder {
             turn += rank.applyAsLong(node) < own && snapshot.isOnline(node) ? 1 : 0;
         }
         long millis = Math.min(MAX_DELAY_MILLIS, (TURN_MILLIS + simultaneous / 2) * Math.min(MAX_TURNS, turn));
-        // Limit the delay, because this node's turn must come before the next due time replaces the current one.
+        // Limit a long delay to half the time between two due times. This node must get its turn before the next due
+        // time replaces the current one.
         if (millis > TURN_MILLIS * MAX_TURNS) {
             millis = Math.min(
                     millis, Duration.between(run.at(), times.after(run.at())).toMillis() / 2);

@@ -46,7 +46,8 @@ public record JobEntry(
      * Returns the time up to which the due times of a schedule count as done. After a schedule change, due times before
      * the change do not count as missed, because the job ran on its previous schedule.
      *
-     * @param registered when this node first knew the schedule; used if the job record has no such time
+     * @param registered when this node first knew the schedule; used if the job record does not say since when this
+     *     schedule applies
      */
     Instant doneUntil(DueTimes due, Instant registered) {
         Instant since = job.filter(each -> DueTimes.isSame(each.definition().schedule(), due.text()))

@@ -120,8 +120,9 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     }
 
     /**
-     * Returns the time of the next run. While no node can run the job, a missed due time is returned even for a job
-     * that skips missed runs, so that the job stays overdue.
+     * Returns the time of the next run. If the job skips missed runs, this is normally not a missed due time. However,
+     * the missed due time is returned while no node can run the job, so that the job stays overdue, and while the job
+     * waits in a {@link RunQueue}.
      */
     private Optional<Instant> next() {
         Optional<NextRun> scheduled = entry.times()
@@ -160,8 +161,9 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     }
 
     /**
-     * Returns the due time of a scheduled or requested run that was skipped because of a cluster recovery. A scheduled
-     * run is returned only if the job catches up on missed runs and no later run is due within a minute.
+     * Returns the due time of a run that was skipped because the cluster recovered from the loss of its quorum. This
+     * can be a run that an operator has requested, or a scheduled run. A scheduled run is returned only if the job
+     * catches up on missed runs and no later run is due within a minute.
      */
     private Optional<Instant> skippedDue() {
         return entry.times()

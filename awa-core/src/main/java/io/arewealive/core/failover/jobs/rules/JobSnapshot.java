@@ -55,8 +55,10 @@ public record JobSnapshot(
 
     /**
      * Returns the time up to which due times count as done, including the due times that a cluster recovery has
-     * skipped. The result is {@code skippedUntil} if the recovery skipped a due time after {@code done}, and otherwise
-     * {@code done}. A recovery that skipped nothing therefore does not restart a fixed delay.
+     * skipped.
+     *
+     * <p>The result is {@code skippedUntil} if the recovery skipped a due time after {@code done}. Otherwise the result
+     * is {@code done}, so that a job with a fixed delay keeps counting that delay from its last run.
      */
     Instant withSkipped(DueTimes times, Instant done) {
         return done.isBefore(skippedUntil) && !times.after(done).isAfter(skippedUntil) ? skippedUntil : done;

@@ -29,7 +29,8 @@ final class LocalRun {
     private Optional<String> thrown = Optional.empty();
 
     /**
-     * When the last confirmed renewal was sent, if an outage has interrupted the run. Empty once the outage is over.
+     * The start of the outage that has interrupted the run, which is when the last confirmed renewal was sent. An
+     * outage is a period in which no lease renewal is confirmed. Empty if there was no such outage, or if it is over.
      */
     private OptionalLong silentSinceNanos = OptionalLong.empty();
 
@@ -62,8 +63,8 @@ final class LocalRun {
     }
 
     /**
-     * Returns the shorter lease that this run would have under the given lease timing. Empty if that timing does not
-     * shorten the lease, or if the run has finished.
+     * Returns the lease that this run would have under the given lease timing, if that lease is shorter than the run's
+     * current lease. Empty if it is not shorter, or if the run has finished.
      */
     Optional<ShorterLease> leftBehind(LeaseTiming node) {
         Duration time =
@@ -150,8 +151,9 @@ final class LocalRun {
     }
 
     /**
-     * Finishes a run whose task was never called. Unless the run has lost its lease or exceeded its time limit, another
-     * node may then run this due time, even if the job runs at most once.
+     * Finishes a run whose task was never called. Another node may then run this due time, even if the job runs at most
+     * once. The exception is a run that has lost its lease or exceeded its time limit, which finishes like any other
+     * interrupted run.
      */
     void declined(Instant now) {
         if (interruption.filter(cause -> cause != Interruption.STOPPED).isPresent()) {

@@ -18,8 +18,9 @@ enum RecordSpace {
     private static final String REMOVED_MESSAGE = "see the log";
 
     /**
-     * Returns the next state for the given total record size. {@link #EXHAUSTED} is left at a lower size than it is
-     * entered, so that the removal does not restart with every write.
+     * Returns the next state for the given total record size. The threshold for leaving {@link #EXHAUSTED} is lower
+     * than the threshold for entering it. Without this hysteresis, each write could restart the removal of run
+     * histories and messages.
      */
     RecordSpace at(long usedBytes) {
         if (usedBytes > (this == EXHAUSTED ? 13 : 14) * SIXTEENTH) {

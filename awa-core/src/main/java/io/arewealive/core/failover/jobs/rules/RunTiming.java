@@ -20,8 +20,9 @@ record RunTiming(Duration lease) {
     /**
      * Returns the timing of the run that is due at the given time.
      *
-     * @param node the lease timing of leaderships. Its configured lease outlasts a Raft election, and is also the
-     *     shortest job lease. If the node uses a long lease, that lease applies unless the job sets its own
+     * @param node this node's lease timing for leaderships. Its {@linkplain LeaseTiming#configured configured lease}
+     *     outlasts a Raft election, and is the minimum for every job lease. If the node has chosen a longer lease, that
+     *     lease is the minimum for jobs that do not set their own lease
      */
     static RunTiming of(JobOptions options, DueTimes times, Instant due, LeaseTiming node) {
         Duration interval = longer(Duration.between(due, times.after(due)), MIN_DEFAULT);
@@ -39,9 +40,9 @@ record RunTiming(Duration lease) {
     }
 
     /**
-     * Returns how long a run may continue after a renewal was sent, provided that the renewal was confirmed. This time
-     * exceeds the job lease, because a process pause may begin just before the next renewal, and that renewal must
-     * still be confirmed after the pause.
+     * Returns how long a confirmed renewal lets a run continue, counted from when the renewal was sent. This time is
+     * longer than the job lease, so that the run survives a process pause as long as the lease. Such a pause may begin
+     * just before the next renewal is due, and that renewal must still be confirmed after the pause.
      */
     Duration tenure() {
         return renewal().plus(lease).plus(CONFIRMATION_TIME);

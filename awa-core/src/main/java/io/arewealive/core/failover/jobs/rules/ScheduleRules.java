@@ -167,8 +167,8 @@ public final class ScheduleRules {
     public void leasesLost(LongPredicate nanos) {
         agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
-            // Discard the claim, because a recovery may apply a claim that had failed, with a fencing token that
-            // another node has already used.
+            // Discard the claim, because it may have failed and then be applied by a cluster recovery. Its fencing
+            // token may then be one that another node has already used.
             if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
                 job.claim = Optional.empty();
                 job.localRun.ifPresent(LocalRun::lose);
@@ -178,9 +178,10 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns how long the rules let a run continue after its job is removed, before they interrupt the run. Empty if
-     * the rules do not interrupt the run. The caller must then interrupt it, and the task's own result determines the
-     * outcome.
+     * Returns how long a run may continue after its job is removed, before the rules interrupt the run.
+     *
+     * <p>Returns empty if the rules do not interrupt the run at all. In that case the caller must interrupt the run,
+     * and the task's own result determines the outcome.
      */
     public static Optional<Duration> timeAfterRemoval(JobOptions options) {
         return options.stopTimeout().or(() -> options.isRerunIfLost() ? Optional.of(Duration.ZERO) : Optional.empty());
@@ -267,8 +268,9 @@ public final class ScheduleRules {
     }
 
     /**
-     * Returns the shorter leases that a closing node should set for its unfinished runs. Covers the runs whose leases
-     * are longer than normal, either because this node uses a long lease or because it is being debugged.
+     * Returns the shorter leases that a closing node should set for its unfinished runs. Only runs with an unusually
+     * long lease are included. A run has such a lease if this node has chosen a {@linkplain LeaseTiming long lease}, or
+     * if it is being debugged.
      */
     public List<ShorterLease> leftBehind() {
         return jobs.values().stream()
@@ -353,8 +355,8 @@ public final class ScheduleRules {
         if (job.localRun.isPresent()) {
             follow(job, job.localRun.get(), entry, nowNanos);
         } else if (!job.isRegistered) {
-            // Keep a removed job while its claim is pending, so that a successful claim can be handed over to another
-            // node.
+            // Forget the removed job, unless its claim is still pending. If that claim succeeds, this node must hand
+            // the run over to another node.
             if (job.claim.isEmpty() || !isWriting(job, entry, nowNanos)) {
                 jobs.remove(job.name);
             }
@@ -503,8 +505,10 @@ public final class ScheduleRules {
 
     private void claim(
             ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, long nowNanos, Instant wall) {
-        // Skip the claim delay for a requested run whose due time is ahead of this node's clock. The start time of such
-        // a run advances with the clock, so a delay that is added to the start time would never elapse.
+        // Nodes normally take turns to claim a due run, each after its own ClaimOrder delay. Do not add that delay
+        // while the due time is in the future. An operator can request a run whose due time is ahead of this node's
+        // clock. For such a run, next.at() is always the current time, so next.at() plus a delay would never be
+        // reached.
         boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
         job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
         Instant turn = hasTurn
@@ -568,7 +572,8 @@ public final class ScheduleRules {
     private long beginWrite(ScheduledJob job, long revision, long nowNanos) {
         job.writtenOver = Optional.of(revision);
         job.notBeforeNanos = Optional.of(nowNanos + RETRY_DELAY.toNanos());
-        // Ignore the outcome: whether it is successful or unknown, the record shows whether the write was applied.
+        // Only mark the write as answered. The outcome itself is not needed, because the run record shows whether the
+        // write was applied, even if the outcome is unknown.
         return runWrites.add(job.name, nowNanos, outcome -> job.writtenOver = Optional.empty());
     }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param since the time from which due times count; present until the job has run on this schedule
  * @param nodes the nodes that have registered the job; the definition comes from the last node in the list
  * @param requested the due time of a run that an operator has requested
- * @param alert the alert that nodes with older AWA versions have announced; preserved only so that they do not repeat
- *     it
+ * @param alert the alert that nodes with older AWA versions have announced. This version preserves the field only so
+ *     that those nodes do not announce the alert again
  */
 public record StoredJob(
         JobDefinition definition,
@@ -49,9 +49,10 @@ public record StoredJob(
     }
 
     /**
-     * Returns a copy without the due times that the given run has covered. {@code since} is cleared if the run used the
-     * current schedule, and {@code requested} is cleared unless it is later than the run's due time. If these fields
-     * were kept, their due times would run again after a deletion of the run record.
+     * Returns a copy without the due times that the given run has covered. Clears {@code since} if the run used the
+     * current schedule. Clears {@code requested} unless it is later than the run's due time.
+     *
+     * <p>If these fields were kept and the run record were deleted later, the job would run again for these due times.
      */
     public StoredJob after(ScheduledRun run) {
         boolean isSameSchedule = DueTimes.isSame(run.schedule(), definition.schedule());

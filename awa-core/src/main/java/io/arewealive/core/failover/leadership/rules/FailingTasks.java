@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The leader tasks that have failed on this node so recently that they may fail again. A failure counts as settled when
- * the task's next run, on this or another node, has had time to show that it works.
+ * The leader tasks that have failed on this node so recently that they may fail again. A failure is <i>settled</i>, and
+ * is forgotten, once the task's next run has had enough time to show that the task works. That run may be on this node
+ * or on another node.
  */
 final class FailingTasks {
 

@@ -42,8 +42,8 @@ final class GrantedTiming {
     }
 
     /**
-     * Assumes the shortest timing of all earlier claims. Called when the lease was found in the holder record, because
-     * it may then come from any of these claims.
+     * Relies on the shortest lease timing of all earlier claims. Called when this node finds its lease in the holder
+     * record, because any of the earlier claims may have created that lease.
      */
     void found() {
         reliedOn = claims.stream().min(Comparator.comparing(LeaseTiming::lease)).orElse(reliedOn);
@@ -52,8 +52,8 @@ final class GrantedTiming {
     }
 
     /**
-     * Updates the timing on which the holder relies. A shorter wanted timing applies immediately. A longer one applies
-     * only once the lease in the store has that timing.
+     * Updates the timing on which the holder relies. If the wanted timing has a shorter lease, the holder uses it
+     * immediately. If it has a longer lease, the holder uses it only once the lease in the store has that timing.
      *
      * @param untilNanos until when the holder already relies on the lease
      */

@@ -118,8 +118,8 @@ final class GroupPlan {
     }
 
     /**
-     * Returns the candidates on which the task has failed. Returns none if no healthy candidate with work is online,
-     * because a task that fails everywhere says nothing about any one node.
+     * Returns the candidates on which the task has failed. The list is empty unless an online candidate with work has
+     * had no failure, because a task that fails everywhere says nothing about any one node.
      */
     private List<NodeId> failing(List<Candidate> candidates) {
         List<NodeId> failing = new ArrayList<>();
@@ -170,8 +170,8 @@ final class GroupPlan {
             if (leader.isEmpty()) {
                 vacant.computeIfAbsent(others, unused -> new ArrayList<>()).add(name);
             } else {
-                // Move the longest-held leadership first, so that a task does not return to a node on which it has just
-                // failed.
+                // Queue each node's leaderships so that the longest-held one moves first. A task that has just arrived
+                // after failing on another node is thus not sent back to that node.
                 held.computeIfAbsent(leader.get(), unused -> new PriorityQueue<>(Comparator.comparingLong(Held::token)))
                         .add(new Held(name, state.held().map(HeldLease::lease).orElse(Long.MAX_VALUE), others));
             }

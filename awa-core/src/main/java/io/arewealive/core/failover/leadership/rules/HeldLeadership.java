@@ -103,15 +103,16 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns the interval between release attempts. It ignores a long lease, because a closing node has little time.
+     * Returns the interval between release attempts. The interval is derived from the configured lease even if this
+     * node has chosen a {@linkplain LeaseTiming long lease}, because a closing node has little time.
      */
     private long releaseIntervalNanos() {
         return granted.timing().fixed().renewal().toNanos();
     }
 
     /**
-     * Returns the timing for this leadership: the node's timing, without the long lease if the candidate has a fixed
-     * lease.
+     * Returns the lease timing for this leadership. This is normally the node's timing. If the candidate has a fixed
+     * lease, the configured lease applies even if the node has chosen a {@linkplain LeaseTiming long lease}.
      */
     LeaseTiming select(LeaseTiming ofNode) {
         return candidate.hasFixedLease() ? ofNode.fixed() : ofNode;
@@ -136,8 +137,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns true if the candidate's external stop time has grown, or its freeze option has changed, since the lease
-     * was claimed.
+     * Returns true if the lease no longer suits the candidate's settings, so that the leadership must be handed over.
+     * That is the case if, since the claim, the time that another process needs to stop the work has grown, or the
+     * {@linkplain LeadershipRules#freeze freeze option} has changed.
      */
     boolean isOutgrown() {
         return candidate.externalStopNanos() > claim.externalStopNanos() || candidate.freezes() != claim.freezes();
@@ -315,8 +317,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns why this node stopped leading. Only the first call returns the reason, so if the store refuses the
-     * release that includes the reason, the next attempt releases the lease without it.
+     * Returns why this node stopped leading, so that the reason can be stored with the release of the lease. Later
+     * calls return empty. If the store refuses the release with the reason, the next attempt therefore releases the
+     * lease without a reason.
      */
     Optional<String> takeReason() {
         Optional<String> reason = unreportedReason;

@@ -108,9 +108,11 @@ final class LeaderPlacement {
     }
 
     /**
-     * Returns why the previous holder lost the leadership. A stop supervisor releases the lease in the same way after a
-     * crash and after a failed renewal, so both look like a process exit. A node that reports a disk problem has not
-     * crashed, so the disk is given as the reason.
+     * Returns why the previous holder lost the leadership.
+     *
+     * <p>If the holder's process seems to have exited, but its node reports a disk problem, the disk problem is
+     * returned as the reason. Such a node has not crashed. Its stop supervisor releases the lease in the same way after
+     * a failed renewal as after a crash, so both cases look like a process exit.
      */
     private String reasonOf(ClusterSnapshot.PreviousHolder previous) {
         ClusterSnapshot.ObservedNode node = snapshot.nodes().get(previous.node());

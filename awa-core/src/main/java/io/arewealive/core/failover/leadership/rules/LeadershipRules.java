@@ -49,8 +49,8 @@ import java.util.function.Supplier;
 public final class LeadershipRules {
 
     /**
-     * How long a node with a higher priority, or with less than its share of a group, must be available before this
-     * node hands over to it.
+     * How long a better candidate must be available before this node hands a leadership over to it. A candidate is
+     * better if it has a higher priority, or if it holds less than its share of a balancing group.
      */
     static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
 
@@ -77,8 +77,8 @@ public final class LeadershipRules {
     private final FailingTasks failing = new FailingTasks();
 
     /**
-     * The leases that this process has given up. Their holder records may become visible only afterwards, and must not
-     * be adopted again.
+     * The numbers of the leases that this process has given up. The holder record of such a lease may become visible
+     * only after the lease was given up. This node must not then take the record as a reason to lead again.
      */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
 
@@ -110,8 +110,8 @@ public final class LeadershipRules {
     public void enter(String name, int priority, boolean preempt) {
         HeldLeadership leadership = leaderships.computeIfAbsent(name, unused -> new HeldLeadership(name, timing));
         if (!leadership.candidate.isEntered() && leadership.stage() == Stage.HOLDING) {
-            // This node is rejoining the election while it still holds the lease from before its withdrawal. Resign,
-            // because the listeners of the earlier participation must see the loss first.
+            // This node has withdrawn from the election and is now rejoining it, but still holds the old lease. Resign
+            // first, because the listeners from before the withdrawal must be told that the leadership is lost.
             leadership.resign(Resignation.REQUESTED);
         }
         leadership.candidate.enter(priority, preempt);
@@ -173,8 +173,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Makes a leadership always use the configured lease, even if this node chooses a long lease. The fencing and
-     * watchdog timeouts are derived from the configured lease.
+     * Makes a leadership always use the configured lease, even if this node chooses a
+     * {@linkplain LeaseTiming long lease}. This is needed because the fencing and watchdog timeouts are derived from
+     * the configured lease.
      */
     public void fixLease(String name) {
         findCandidate(name).ifPresent(LocalCandidate::fixLease);
@@ -228,8 +229,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Sets the test for whether the cluster may have forgotten a lease that was requested at a given time. Such a lease
-     * is not adopted from the holder record, because a recovery may also apply a claim that had failed.
+     * Sets the test for whether the cluster may have forgotten a lease that was requested at a given time. If so, this
+     * node does not use the lease even if the holder record names this node. The claim may have failed at first, and
+     * only been applied by a cluster recovery.
      */
     public void leasesLost(LongPredicate requestedNanos) {
         isLeaseLost = requestedNanos;
@@ -525,8 +527,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Hands the leadership over, and keeps the lease until the work has stopped. A move that these rules initiate is
-     * never urgent enough to risk running the work twice.
+     * Hands the leadership over, and keeps the lease until the work has stopped, however long that takes. The wait has
+     * no limit because a move that these rules initiate is never urgent enough to risk running the work twice.
      */
     private void handOver(HeldLeadership leadership, String why) {
         stop(leadership, Optional.of(why), HeldLeadership.UNLIMITED.toNanos());
@@ -639,8 +641,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns the shorter leases that a closing node should set for leaderships that have a long lease and whose tasks
-     * have not stopped. A leadership that has had hooks is excluded, because another process may rely on its lease.
+     * Returns the shorter leases that a closing node should set for its leaderships. Includes each leadership that has
+     * a {@linkplain LeaseTiming long lease} and whose tasks have not stopped. Excludes a leadership that has had hooks,
+     * because another process may rely on its lease.
      */
     public List<ShorterLease> leftBehind() {
         return leaderships.values().stream()

@@ -46,8 +46,8 @@ final class LeadershipWrites {
     }
 
     /**
-     * Returns true if so many writes are pending that new claims should wait. A claim that is confirmed late is
-     * worthless.
+     * Returns true if so many writes are pending that new claims should wait. A claim would otherwise be confirmed
+     * late, when its lease is already used up.
      */
     boolean areMany() {
         return pending.size() >= MAX_PENDING;

@@ -30,8 +30,8 @@ final class OrphanedLeases {
     private Map<Long, Long> firstSeenNanosByLease = Map.of();
 
     /**
-     * When the release of each lease was last requested. A release is retried, because it may have failed and a frozen
-     * lease does not expire soon.
+     * When the release of each lease was last requested. A release is retried because it may have failed. Waiting is no
+     * alternative, because the lease of a {@linkplain LeadershipRules#freeze frozen} leadership does not expire soon.
      */
     private final Map<Long, Long> handled = new HashMap<>();
 
@@ -39,8 +39,8 @@ final class OrphanedLeases {
     record OrphanedLease(HeldLease held, long firstSeenNanos) {}
 
     /**
-     * Records that a process has exited. The digest is kept, because a claim that the process sent earlier may still
-     * succeed.
+     * Records that the process with this exit proof digest has exited. The digest is remembered even if the process
+     * holds no lease now, because a claim that the process sent earlier may still succeed.
      */
     void ended(String seal) {
         ended.add(seal);

@@ -24,8 +24,8 @@ final class TaskFailures {
     private final Map<String, Group> groups = new HashMap<>();
 
     /**
-     * The latest failure of each leadership for the status, oldest first. A failure is shown beyond a short pause,
-     * because the next attempt may take minutes to fail.
+     * The latest failure of each leadership, as shown in the status, oldest first. A failure is still shown after a
+     * short pause has elapsed, because the next attempt may take minutes to fail.
      */
     private final Map<String, Failure> shown = new LinkedHashMap<>();
 
@@ -80,9 +80,9 @@ final class TaskFailures {
         private int forgotten;
 
         /**
-         * Records a failure. The group's pause restarts only if no earlier failure of this task is remembered.
-         * Otherwise a task that fails on every node, and so keeps returning to this node, would postpone the retries of
-         * the other tasks.
+         * Records a failure of a task, and restarts the group's pause unless an earlier failure of the same task is
+         * still remembered. A task that fails on every node keeps returning to this node. If each of its failures
+         * restarted the pause, the retries of the other tasks would be postponed each time.
          */
         void add(String name, Failure failure) {
             if (failures.put(name, failure) == null) {

@@ -3,7 +3,8 @@ package io.arewealive.core.failover.lease.rules;
 import java.time.Duration;
 
 /**
- * The durations that are derived from a node's lease.
+ * The durations that are derived from a node's lease. A node may choose a <i>long lease</i> instead of the configured
+ * lease, for example after repeated CPU starvation.
  *
  * @param lease how long the store waits for a renewal before other nodes may take over
  * @param configured the lease from the settings, which is the same on all nodes. It is shorter than {@code lease} if
@@ -60,9 +61,9 @@ public record LeaseTiming(Duration lease, Duration configured) {
     }
 
     /**
-     * Returns the extra time that other candidates wait for the candidate that the group plan has chosen. That node has
-     * usually just started and has many leaderships to claim, and each leadership that another node takes must move
-     * again.
+     * Returns how much longer the other candidates wait before they claim a leadership that the {@code GroupPlan} has
+     * assigned to one node. The assigned node needs this head start because it has usually just started and has many
+     * leaderships to claim. Each leadership that another node claims first must be moved again.
      */
     public Duration headStart(int groupSize) {
         return Duration.ofNanos(

@@ -118,8 +118,8 @@ public final class RenewedLease {
     }
 
     /**
-     * Returns true if a new lease, requested now with the given margins, would not let the holder act for longer than
-     * this lease already does.
+     * Returns true if this lease already lets the holder act for at least as long as a new lease would, if the new
+     * lease were requested now with the given margins.
      */
     public boolean covers(long nowNanos, Margins other) {
         return nowNanos + other.tenure().toNanos() - untilNanos <= 0;
