@@ -67,7 +67,7 @@ public record History(
         List<PlacementHistory> all = new ArrayList<>(places);
         some.forEach(each -> {
             List<Span> notKnown = new ArrayList<>(unwatched);
-            if (each.kind().equals(MonitoredTarget.CHECK)) { // a check is unknown while its node is down
+            if (each.kind().equals(MonitoredTarget.CHECK)) { // a check's state is unknown while its node is down
                 nodes.stream()
                         .filter(node -> node.name().equals(each.host()))
                         .flatMap(node -> node.outages().stream())

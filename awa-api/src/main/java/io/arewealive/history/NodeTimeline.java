@@ -88,7 +88,7 @@ final class NodeTimeline {
                     EventTimes.detail(event, "away").orElse(event.time()),
                     event.details().getOrDefault("reason", ""));
         } else if (!turnover.isEmpty() && state.equals(NodeState.LEFT.word())) {
-            state = UNKNOWN; // a deployment or scale-down is not an outage
+            state = UNKNOWN; // the node left in a deployment or scale-down, which is not an outage
             at = downSince;
         } else if (!state.equals(UNKNOWN)) {
             if (isDown(state)) {

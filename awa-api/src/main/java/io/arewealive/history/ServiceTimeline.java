@@ -58,8 +58,9 @@ final class ServiceTimeline {
     }
 
     /**
-     * Adds the period that ends at the given time. A period in which the target was not running counts as an
-     * intentional stop if its state has a known cause. Such a state raises no alert.
+     * Adds the period that ends at the given time. If the target was not running, the period counts as an intentional
+     * stop if {@code details} has a {@code cause}. That detail explains why the state raises no alert, for example
+     * because of maintenance.
      */
     private void end(Instant time, boolean over, String code, Map<String, String> details) {
         Span span = new Span(since, time).within(window);

@@ -14,7 +14,10 @@ import java.util.List;
  */
 public record Span(Instant from, Instant to) {
 
-    /** Moves an end that is before the start up to the start. Clock differences between nodes can cause such an end. */
+    /**
+     * Sets the end to the start if the end is earlier than the start. Clock differences between nodes can cause such an
+     * end.
+     */
     public Span {
         to = to.isBefore(from) ? from : to;
     }

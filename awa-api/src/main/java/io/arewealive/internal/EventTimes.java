@@ -31,9 +31,9 @@ public final class EventTimes {
      * Returns the corrected start of a period without a Raft leader. The reported start, {@code from}, can be up to a
      * minute too early.
      *
-     * <p>Each event proves that there was a leader at its time. This method therefore finds the longest gap between the
-     * events in the reported period, and returns the start of that gap. The events after the gap belong to the new
-     * leader.
+     * <p>Each event proves that there was a leader at the time of the event. This method therefore finds the longest
+     * gap between the events in the reported period, and returns the start of that gap. The events after the gap come
+     * from the new leader.
      */
     public static Instant gapStart(Instant from, Instant to, List<Event> events) {
         List<Instant> times = Stream.concat(

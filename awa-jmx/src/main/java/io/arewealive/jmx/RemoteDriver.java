@@ -178,9 +178,9 @@ public final class RemoteDriver implements AutoCloseable {
     }
 
     /**
-     * Passes the leadership state from a response to the driver, and updates the time at which the leadership guarantee
-     * expires. The guarantee is counted from the time when the request was sent plus the time that the server waited
-     * before it responded.
+     * Passes the leadership state from a response to the driver, and updates the time until which the leadership is
+     * guaranteed. That time is the sum of three values: when the request was sent, how long the server waited before it
+     * responded, and how long the server guarantees the leadership.
      */
     private synchronized void handleResponse(long sent, Attendance answer) {
         expiresNanos = sent + answer.waited().plus(answer.valid()).toNanos();
@@ -248,7 +248,8 @@ public final class RemoteDriver implements AutoCloseable {
         run.close();
         pollingThread.interrupt();
         try {
-            // Wait for the polling thread first. Otherwise it could close the connection during the next call.
+            // Wait for the polling thread to exit. Otherwise it could close the connection during the "dismiss" call
+            // below.
             pollingThread.join(TIMEOUT.toMillis());
             Object unused = link().invoke(TYPE, "dismiss", Duration.ZERO, name);
         } catch (RemoteAwaException e) {

@@ -193,8 +193,8 @@ final class ControllerSetup {
     }
 
     /**
-     * Creates the crash notifier if it is enabled. A node that uses the host application's channel has no notifier,
-     * because notifications could not be delivered over that channel.
+     * Creates the crash notifier if {@code awa.guard} is enabled. A node that uses the host application's JGroups
+     * channel has no notifier, because crash notifications could not be delivered over that channel.
      */
     private Optional<CrashNotifier> guard() {
         return env.isOn("awa.guard") && HostChannels.of(env.plan()).isEmpty()

@@ -145,10 +145,11 @@ final class Controllers {
     }
 
     /**
-     * Starts the configured work: the candidacy for master, failover packages and drivers.
+     * Starts the configured work: the candidacy for the leadership {@code master}, the failover packages and the hooks
+     * (drivers).
      *
      * @param markerDirectory the directory for the stop supervisor's marker files
-     * @param starts the incarnations that have used this data directory
+     * @param starts the startups of this node that its data directory has recorded
      */
     void start(Path markerDirectory, IncarnationHistory starts) {
         if (config.setting("awa.master").filter("true"::equals).isPresent()
@@ -184,7 +185,7 @@ final class Controllers {
         if (driver instanceof ScriptDriver script) {
             script.setExecutor(exec);
         }
-        failover.addHook(settings.name(), settings.leadership(), driver); // registered until the node is closed
+        failover.addHook(settings.name(), settings.leadership(), driver); // stays registered until the node closes
     }
 
     /** Notifies the components of a new snapshot. Called from the loop only; returns immediately. */
@@ -195,7 +196,10 @@ final class Controllers {
         isolated("the update of checks", checks::snapshotChanged);
     }
 
-    /** Runs an update and reports its exception, which would otherwise terminate the loop and with it the node. */
+    /**
+     * Runs an update, and reports any exception that the update throws. An uncaught exception would terminate the event
+     * loop, and the node would fail.
+     */
     void isolated(String what, Runnable update) {
         try {
             update.run();
@@ -205,9 +209,10 @@ final class Controllers {
     }
 
     /**
-     * Handles the exit of a process, which also frees its leaderships and packages.
+     * Handles the exit of a node's process. The exit also frees the leaderships and packages of that node.
      *
-     * @param exitProofDigest the digest of the process's exit proof
+     * @param exitProofDigest the digest of the exit proof, a secret that the process's crash notifier sends after the
+     *     process has exited
      */
     void processEnded(String exitProofDigest) {
         packages.ifPresent(all -> all.processEnded(exitProofDigest));

@@ -32,10 +32,12 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
     record Opened(DataDirectory data, Optional<FileLog> log) {}
 
     /**
-     * Opens the data directory. An ephemeral node that uses its default directory moves that directory aside and starts
-     * empty in two cases: the directory and the database belong to different clusters, or the directory's log has since
-     * been used with another database. For all other nodes, the state machine detects these cases and keeps the node
-     * out of the cluster.
+     * Opens the data directory.
+     *
+     * <p>In two cases, an ephemeral node that uses its default directory moves that directory aside and starts empty.
+     * In the first case, the directory and the database belong to different clusters. In the second case, the database
+     * has writes that the directory lacks, and the directory's log was continued with another database. For all other
+     * nodes, the state machine detects these cases and keeps the node out of the cluster.
      */
     Opened open(Optional<DatabaseCheck> database) {
         Optional<DefaultDirectory> replaceable = DefaultDirectory.of(config)

@@ -12,7 +12,7 @@ final class DatabaseDependence {
     private DatabaseDependence() {}
 
     /**
-     * Returns the current dependence on the connection.
+     * Returns what is currently at stake if this node loses its database connection.
      *
      * @param hasWork whether this node has a job, or is a candidate for a leadership
      */

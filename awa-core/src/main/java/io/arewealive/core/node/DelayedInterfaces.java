@@ -77,8 +77,9 @@ final class DelayedInterfaces {
     }
 
     /**
-     * Returns the problem for a failed attempt. A missing address is a warning immediately: unlike a port in use, it is
-     * not a normal part of a deployment, and may be a configuration mistake.
+     * Returns the problem for a failed attempt to open an interface. If this machine does not have the interface's
+     * address, the problem is a warning from the start, because the address may be a configuration mistake. A port in
+     * use, in contrast, is normal during a deployment.
      */
     private Problem problemOf(InterfaceWait wait, StartException failure) {
         String message = String.valueOf(failure.getMessage());
@@ -111,8 +112,8 @@ final class DelayedInterfaces {
     }
 
     /**
-     * Returns the name under which the delay is reported. It differs from the name that the interface uses for its own
-     * problems, which it may report as soon as it opens.
+     * Returns the reporter name for the problem of a delayed interface. The interface reports its own problems under a
+     * different name, because it may report them as soon as it opens.
      */
     private static String reporter(NodeExtension extension) {
         return Extensions.typeOf(extension) + " delayed";

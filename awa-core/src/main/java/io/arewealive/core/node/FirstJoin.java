@@ -33,8 +33,10 @@ final class FirstJoin {
     /**
      * The progress of the join according to one snapshot.
      *
-     * @param hasRow whether this node has applied the log up to its own admission
-     * @param isAnswered whether a node with a quorum replicates to this node, or refuses it
+     * @param hasRow whether the node table has a row for this node, which means that this node has applied the log up
+     *     to its own admission
+     * @param isAnswered whether the cluster has responded: a node with a quorum either replicates to this node or has
+     *     refused this node
      */
     record Progress(boolean hasRow, boolean isCaughtUp, boolean votes, boolean isAnswered) {
 

@@ -104,9 +104,9 @@ record MachineSetup(
     }
 
     /**
-     * Returns the discovery timeout under the given cluster-wide settings. If those settings are empty, this node may
-     * be using {@linkplain LeaseTimes its own lease}. The result is then the longer of the cluster's timeout and the
-     * timeout in this node's configuration.
+     * Returns the discovery timeout under the given cluster-wide settings. If those settings are empty, returns the
+     * longer of the cluster's timeout and the timeout in this node's configuration. The reason is that this node may
+     * then be using {@linkplain LeaseTimes the lease duration from its own configuration}.
      */
     private Duration discoveryTimeout(Map<String, String> settings) {
         Duration agreed =

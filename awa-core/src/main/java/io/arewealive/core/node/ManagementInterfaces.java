@@ -198,8 +198,8 @@ final class ManagementInterfaces implements AutoCloseable {
     }
 
     /**
-     * Logs a warning for each interface that the cluster enables but whose module is missing on this node. This is not
-     * a problem in the status, because a cluster may enable SNMP for its servers only.
+     * Logs a warning for each interface that the cluster-wide settings enable but whose module is missing on this node.
+     * The status does not report this as a problem, because a cluster may want SNMP on its standalone servers only.
      */
     private void logMissingModules(AwaConfig config) {
         List<ConfigProblem> missing = MissingModules.enabledByCluster(config);

@@ -62,8 +62,8 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     /**
-     * Starts the alert thread. Must be called after the management interfaces are open, so that the list of receivers
-     * is stored only once.
+     * Starts the alert thread. Must be called after the management interfaces are open, because they can add alert
+     * receivers. The list of receivers is then stored only once.
      */
     void start() {
         thread.start();
@@ -109,8 +109,9 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     /**
-     * Keeps evaluating for a short time while the node closes. This reports failures that occurred during the stop, and
-     * stores the last deliveries, which another node would otherwise repeat.
+     * Keeps evaluating the alerts for a short time while the node closes. This reports the failures that occurred
+     * during the stop. It also records which notifications were delivered last, so that another node does not send them
+     * again.
      */
     private void drain(AlertController controller) throws InterruptedException {
         long endNanos = threads.nowNanos() + DRAIN_TIMEOUT.toNanos();

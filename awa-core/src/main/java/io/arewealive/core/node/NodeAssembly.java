@@ -206,7 +206,7 @@ final class NodeAssembly {
         env.closeSequence().add(controllers.failover()::finishWork);
         env.closeSequence().add(running::measureClockLag);
         env.closeSequence().add(data::announceClose);
-        env.closeSequence().add(env.lifecycle()::stopping); // closed first
+        env.closeSequence().add(env.lifecycle()::stopping); // added last, so it runs first
         if (config.network().isLoopback()) {
             LOG.info(
                     "node={} listens on {}, where other hosts cannot reach it; to allow that, set {}",
@@ -217,8 +217,9 @@ final class NodeAssembly {
     }
 
     /**
-     * Returns the settings that must change so that the node does not listen only on loopback. An embedded node with
-     * keys listens on loopback only if {@code awa.bind} says so.
+     * Returns the settings that the user must change so that other hosts can reach this node, which listens on
+     * loopback. If an embedded node has keys, only {@code awa.bind} is returned, because such a node listens on
+     * loopback only if that setting requires it.
      */
     private static String settingsForOtherHosts(boolean hasKeys, boolean hasDiscovery) {
         if (hasKeys) {

@@ -245,8 +245,8 @@ final class NodeRuntime {
     }
 
     /**
-     * Measures how far this node's clock is behind the cluster time, while the other nodes are still known. The stop
-     * time in the discovery table is corrected by this lag.
+     * Measures how far this node's clock is behind the cluster time. Called early in the shutdown, while the clocks of
+     * the other nodes are still known. The lag is added to the stop time that this node writes to the discovery table.
      */
     void measureClockLag() {
         clockLagMillis =
@@ -267,8 +267,9 @@ final class NodeRuntime {
     }
 
     /**
-     * Returns how long to delay opening the SQL store. A first node opens the store immediately, because it has to wait
-     * for contact from an existing cluster anyway.
+     * Returns how long this node may try to catch up with its cluster before it opens the SQL store. The result is zero
+     * for the first node of a new cluster. That node has to wait anyway, to see whether an existing cluster contacts
+     * it.
      */
     private Duration storeDelay(boolean hasCluster) {
         return hasCluster || !config.start().join().isEmpty() ? STORE_DELAY : Duration.ZERO;

@@ -67,8 +67,8 @@ final class ServiceDefinitions implements DefinitionSource {
     }
 
     /**
-     * Returns a test for whether the named machine is expected to stop without a request, according to
-     * {@code awa.heartbeat.may-stop}.
+     * Returns a predicate that tests whether a machine name matches {@code awa.heartbeat.may-stop}. That setting lists
+     * the machines that are expected to stop without a request, for example on a schedule.
      */
     static Predicate<String> mayStop(AwaConfig config) {
         List<String> names = List.of(

@@ -121,7 +121,7 @@ final class StartMode {
             return Optional.empty();
         }
         return Optional.ofNullable(last.get(LastStart.ADDRESS))
-                .filter(address -> address.matches("[0-9a-fA-F.:]+")); // a host name would require a lookup
+                .filter(address -> address.matches("[0-9a-fA-F.:]+")); // only IP addresses, to avoid a DNS lookup
     }
 
     /**

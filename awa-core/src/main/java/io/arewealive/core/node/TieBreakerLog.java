@@ -17,8 +17,8 @@ final class TieBreakerLog {
     private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     /**
-     * How long after startup nothing is logged unless there has been a quorum. While two nodes restart, each normally
-     * waits for the other for a while.
+     * How long after startup nothing is logged, because two restarting nodes normally wait for each other for a while.
+     * This period ends early as soon as this node has a quorum.
      */
     private static final long START_NANOS = Duration.ofSeconds(30).toNanos();
 

@@ -227,7 +227,7 @@ public final class ClusterKeys {
                         file
                                 + " is more than one key rotation stage ahead of or behind the other nodes; copy the file from one of those nodes");
             }
-            if (!next.entries().equals(copy().entries())) { // nodes may share one file
+            if (!next.entries().equals(copy().entries())) { // skip the write if a node that shares the file has done it
                 PrivateFile.write(file, bytes, PrivateFile.OWNER);
                 Ownership.transferToOwner(clusterFiles().file(""), String.valueOf(file.getFileName())::equals);
             }
@@ -359,8 +359,8 @@ public final class ClusterKeys {
     }
 
     /**
-     * Creates the exception for a file without a valid key. New keys are backdated, so if no key is valid yet, this
-     * machine's clock must be wrong.
+     * Creates the exception for a file without a valid key. If the validity of every key begins in the future, the
+     * exception blames this machine's clock, because new keys are backdated.
      */
     private InitException noValidKey(Instant now, KeyFile of) {
         if (of.keys().isEmpty()) {

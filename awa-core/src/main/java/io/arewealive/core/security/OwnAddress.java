@@ -127,8 +127,8 @@ public record OwnAddress(String text, String why) {
             for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean named = !host.equals(plain(address));
                 if (host.equalsIgnoreCase("localhost") && address.isLoopbackAddress()) {
-                    // Accept a loopback address for localhost, which means loopback on every machine. That is not true
-                    // of this machine's host name.
+                    // Accept a loopback address for localhost, because localhost means loopback on every machine. This
+                    // machine's host name may also resolve to loopback here, but other machines resolve it differently.
                     return Optional.of(plain(address));
                 }
                 if (NetworkInterface.getByInetAddress(address) != null && !(named && address.isLoopbackAddress())) {

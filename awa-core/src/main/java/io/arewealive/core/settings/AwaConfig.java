@@ -196,8 +196,8 @@ public record AwaConfig(
     }
 
     /**
-     * Returns this configuration with the selected port as the text of {@code awa.node.port}, unless a port is
-     * configured.
+     * Returns a copy in which the text of {@code awa.node.port} is the port that was selected at startup. Returns this
+     * configuration unchanged if a port is configured, or if {@code port} is 0.
      */
     public AwaConfig withPort(int port) {
         return identity.port().isPresent() || port == 0

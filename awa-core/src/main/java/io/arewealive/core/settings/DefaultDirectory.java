@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The default data directory of an embedded node, {@code awa-data/CLUSTER/NAME}. The user did not ask for this
- * directory, so it must not get in the user's way.
+ * directory, so it must cause the user no trouble. For example, it is hidden from Git.
  */
 public record DefaultDirectory(Path path) {
     static Path relative(String cluster, String name) {

@@ -90,8 +90,8 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
     }
 
     /**
-     * Returns whether this hook needs a shell that this system lacks. Such a hook is not registered, so that it cannot
-     * win an election.
+     * Returns true if this hook is a script and the system is Windows, which lacks the required shell. Such a hook is
+     * not registered, so that it does not make this node a candidate in an election.
      */
     public boolean isUnavailable() {
         return OperatingSystem.isWindows() && require("kind").equals("script");
@@ -102,7 +102,8 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
      * and each setting that the driver ignores causes a warning.
      */
     static void check(SettingValues values) {
-        boolean isValid = values.problems().errors().isEmpty(); // avoids reporting an invalid value twice
+        // Skip the validation if there are already errors, so that an invalid value is not reported twice.
+        boolean isValid = values.problems().errors().isEmpty();
         for (DriverSettings driver : isValid ? of(values.texts()) : List.<DriverSettings>of()) {
             try {
                 var read = new ReadSettings(driver);

@@ -57,7 +57,7 @@ public record HeapCheck(long maxHeapBytes) {
         long wanted;
         try {
             wanted = Units.size(text);
-        } catch (IllegalArgumentException e) { // a value from a newer version, which has validated it
+        } catch (IllegalArgumentException e) { // a newer version wrote and validated this value
             return Optional.empty();
         }
         if (requiredHeapBytes(wanted) <= maxHeapBytes) {

@@ -73,12 +73,12 @@ public record ServiceCommands(ServiceSettings service) {
     }
 
     /**
-     * Returns true if the probe is host-local. With such a probe, each node examines the program on its own host.
+     * Returns true if the probe is host-local, which means that each node examines the program on its own host.
      *
-     * <p>{@code examinesOwnHost} alone does not decide this, for two reasons. First, a local port may be a tunnel to a
+     * <p>The result can differ from {@code examinesOwnHost} in two cases. First, a local port may be a tunnel to a
      * single server. The setting {@code commands=anywhere} declares that case, and makes this method return false.
-     * Second, a command probe cannot tell what its command examines, so this method checks whether the command calls
-     * the service manager or searches for a process.
+     * Second, a command probe does not know what its command examines. This method treats the command as host-local if
+     * it calls the service manager or searches for a process.
      *
      * @param examinesOwnHost whether the probe reports that it examines the host on which it runs
      */

@@ -285,7 +285,8 @@ public record ServiceSettings(String family, String name, Map<String, String> se
      * {@code probe} setting, and each setting that the probe ignores causes a warning.
      */
     static void check(SettingValues values) {
-        boolean isValid = values.problems().errors().isEmpty(); // avoids reporting an invalid value twice
+        // Skip the validation if there are already errors, so that an invalid value is not reported twice.
+        boolean isValid = values.problems().errors().isEmpty();
         List<ServiceSettings> services = isValid
                 ? Stream.concat(services(values.texts()).stream(), instances(values.texts()).stream())
                         .toList()

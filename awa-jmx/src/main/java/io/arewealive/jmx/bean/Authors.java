@@ -5,8 +5,8 @@ import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Parameter;
 
 /**
- * Determines the author of a write. The caller passes the author as an argument. In the launcher, access control puts
- * the caller's role in front of that author.
+ * Determines the author of a write, which is the name that the audit trail records. The caller passes the author as an
+ * argument. In the launcher, access control prefixes that author with the caller's role.
  */
 final class Authors {
 

@@ -14,8 +14,9 @@ final class ConsoleDefaults {
     private ConsoleDefaults() {}
 
     /**
-     * Returns an optional text argument. JConsole's placeholder is rejected, because it would otherwise silently become
-     * a name. A caller that passes a command id is assumed to be a program, and may use that word.
+     * Returns an optional text argument. Rejects JConsole's placeholder, the word {@code String}, which would otherwise
+     * silently become a name. The word is accepted if the caller passes a command id, because such a caller is assumed
+     * to be a program.
      */
     static String optionalText(Arguments arguments, String name) {
         var text = arguments.text(name);

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import javax.management.openmbean.SimpleType;
 
 /**
- * The MBean for drivers (hooks) in other processes. Tells a driver whether this node is the leader, and for how long
- * the leadership is guaranteed.
+ * The MBean for hooks that run outside this node's process, such as {@code awa driver}. The code calls a hook a driver.
+ * The MBean tells a hook whether this node is the leader, and for how long the leadership is guaranteed.
  */
 final class FailoverBean {
 

@@ -180,9 +180,9 @@ final class NodeTableBean {
     }
 
     /**
-     * Parses a node id; empty if the text is not an id. This method is used if the node table has no matching node, so
-     * that the command can still be submitted. The command may be a retry, for example of a deletion, and its caller
-     * must learn that it has already been applied.
+     * Parses a node id; empty if the text is not an id. Used if the node table has no matching node, so that the
+     * command can still be submitted. For example, the command may be the retry of a deletion that has already been
+     * applied, and the caller must receive that outcome.
      */
     private static Optional<NodeId> parse(String id) {
         try {

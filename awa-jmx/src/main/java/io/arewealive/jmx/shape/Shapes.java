@@ -44,7 +44,10 @@ public final class Shapes {
     /** An external program that the node has run. */
     public static final Shape<Execution> EXECUTION = Shape.of(Execution.COLUMNS);
 
-    /** The response of a node to a driver in another process. */
+    /**
+     * A node's response to a hook that runs outside the node's process, such as {@code awa driver}. It tells the hook
+     * whether the node is the leader, and for how long the leadership is guaranteed.
+     */
     public static final Shape<Attendance> ATTENDANCE = Shape.of(Attendance.COLUMNS);
 
     /** An effective setting, masked if it is secret. */

@@ -95,8 +95,8 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the last holder of the port was a member of this cluster and has left it. Also queries the port
-     * again if the holder is known or the set of online nodes has changed.
+     * Returns true if the last holder of the port was a member of this cluster and has left the cluster. This method
+     * also sends a new query to the port, but only if the holder is known or the set of online nodes has changed.
      */
     boolean hasLeft() {
         receive();
@@ -121,9 +121,9 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the node has left this cluster or was deleted from it. If the node table has no row for the node,
-     * the change history is searched too. An ephemeral node's row is deleted after the node has left or was lost, which
-     * can happen before the local node has ever seen that row.
+     * Returns true if the given node has left this cluster or was deleted from it. If the node table has no row for
+     * that node, the change history is searched for a deletion. This is needed because an ephemeral node's row is
+     * deleted after the node has left or was lost, possibly before the local node has ever seen the row.
      */
     private boolean hasLeft(NodeId node, View view) {
         for (NodeStatus row : view.status().nodes()) {

@@ -86,7 +86,8 @@ public final class EngineFile {
                 channel.force(true);
             }
             Files.move(part, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // sync, except on Windows
+            // Sync the directory, so that the rename is durable. Windows does not support this, so it is skipped there.
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 try (var channel = FileChannel.open(directory)) {
                     channel.force(true);
                 }

@@ -44,7 +44,7 @@ import org.snmp4j.transport.TransportListener;
 public final class Session implements AutoCloseable {
 
     private static final int MAX_MESSAGES = 8; // accepted per attempt
-    private static final int MAX_ENGINES = 100; // engines that are discovered but not verified
+    private static final int MAX_ENGINES = 100; // limit on cached engines that are discovered but not verified
     private static final InetAddress WILDCARD = new InetSocketAddress(0).getAddress();
 
     private final Engine engine;

@@ -192,8 +192,8 @@ final class NotificationPayload {
      * Returns a copy of the event that has the alert's subject. If the alert is raised, the copy also has the alert's
      * severity.
      *
-     * <p>The event's own values can differ from the alert's. Its severity is INFO if an earlier event has already
-     * announced the alert, and its subject may be the node that has the problem.
+     * <p>The event's own values can differ from the alert's. The event's severity is INFO if an earlier event has
+     * already announced the alert, and the event's subject may be the node that has the problem.
      */
     private static Event asAlert(Event event, AlertDetails alert) {
         return new Event(

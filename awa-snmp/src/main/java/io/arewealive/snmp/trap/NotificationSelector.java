@@ -103,8 +103,9 @@ record NotificationSelector(Set<String> types) {
     }
 
     /**
-     * Returns the given notification if the event reports a state change, or a first state that is a failure. Returns
-     * empty for all other events, and for any event that has a known cause.
+     * Returns the given notification if the event reports a state change, or reports a failure as the first known
+     * state. Returns empty for all other events. Also returns empty if the event has the detail {@code cause}, which
+     * explains why no alert is needed, for example because of maintenance.
      */
     private static Optional<String> ofService(Event event, String notice) {
         return event.details().containsKey("code")

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 import org.snmp4j.PDU;
 
 /**
- * Sends notifications to receivers. The node's alert delivery decides which events this notifier sends, so that each
- * event is reported once in the whole cluster.
+ * Sends notifications to receivers. The node's alert subsystem selects the events that this notifier sends, so that
+ * each event is reported only once in the whole cluster.
  */
 public final class Notifier implements AutoCloseable {
 

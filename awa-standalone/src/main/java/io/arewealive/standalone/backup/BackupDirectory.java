@@ -96,9 +96,10 @@ public record BackupDirectory(Path path) {
     }
 
     /**
-     * Returns the time from a backup until the next backup is due. This pause is the cluster's age at the time of the
+     * Returns the time from a backup until the next backup is due. The result is the cluster's age at the time of the
      * backup, but at least {@link #MIN_EARLY_PAUSE} and never longer than {@code interval}. A new cluster is thus
-     * backed up each time its age has doubled, because it is nearly empty and changes fast.
+     * backed up each time its age has doubled. It needs frequent backups because it starts nearly empty and changes
+     * fast.
      */
     private static Duration pauseAfter(Instant backup, Duration interval, Instant bootstrap) {
         Duration age = Duration.between(bootstrap, backup);

@@ -67,9 +67,9 @@ public final class DataDirectoryFinder {
     }
 
     /**
-     * Returns the data directory for a new server; the directory need not exist yet. If no directory is configured, the
-     * default directory is used. In that case the working directory must already contain server settings or the default
-     * directory, or else the command fails.
+     * Returns the data directory for a new server; the directory need not exist yet. If no directory is configured,
+     * returns the default directory, provided that the working directory already contains server settings or the
+     * default directory. If the working directory contains neither, the command fails.
      */
     public Path findNew(@Nullable Path option, Servers servers) {
         Optional<String> configured = findConfigured(option);

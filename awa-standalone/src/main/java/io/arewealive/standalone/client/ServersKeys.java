@@ -84,8 +84,8 @@ public final class ServersKeys {
         try {
             return serverOptions.settings(shell).security();
         } catch (ConfigException e) {
-            // Do not report the problems for an embedded node. The application supplies further settings and resources,
-            // which make its environment valid.
+            // Do not report the problems for an embedded node. Its settings only appear invalid here, because the
+            // application supplies further settings and resources.
             if (!shell.servers().isEmbedded(serverOptions.dataDirectory(shell))) {
                 shell.say("awa: a server cannot start here with these settings:");
                 e.problems().forEach(problem -> shell.say("  " + problem));

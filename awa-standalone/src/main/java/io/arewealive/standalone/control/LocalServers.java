@@ -104,8 +104,8 @@ final class LocalServers {
     private static Optional<String> owner(Path process) {
         try {
             Files.readSymbolicLink(process.resolve("cwd"));
-            // The process is accessible, so permissions are not what hides its data directory. The process is in a
-            // container, or is starting or exiting.
+            // The process is accessible, so missing permissions do not explain why its data directory was not found.
+            // The process is in a container, or is starting or exiting.
             return Optional.empty();
         } catch (AccessDeniedException e) {
             return user(process);
@@ -165,7 +165,7 @@ final class LocalServers {
         try {
             return Optional.of(Files.readSymbolicLink(descriptor));
         } catch (NoSuchFileException e) {
-            return Optional.empty(); // closed since the descriptors were listed
+            return Optional.empty(); // the descriptor was closed after it was listed
         }
     }
 }

@@ -46,8 +46,8 @@ final class RoleGuard implements InvocationHandler {
     private static final Set<String> WRITE_METHODS = Set.of("setAttribute", "setAttributes");
     private static final Set<String> HIDDEN_ATTRIBUTES = Set.of("SystemProperties", "InputArguments");
     /**
-     * The system properties that remain visible, because VisualVM needs them. Other attributes reveal the JVM version
-     * anyway.
+     * The system properties that remain visible, because VisualVM needs them. Showing them is harmless, because other
+     * attributes reveal the JVM version anyway.
      */
     private static final List<String> VERSION_PROPERTIES =
             List.of("java.version", "java.vendor", "java.vm.name", "java.vm.version", "java.vm.vendor", "java.vm.info");

@@ -76,8 +76,9 @@ final class PeersCheck {
     }
 
     /**
-     * Returns true if the TLS handshake should be tested. The test is skipped if the local server runs without keys, on
-     * loopback or by configuration, because the handshake would fail.
+     * Returns true if the TLS handshake should be tested. Returns false if the local server runs without keys, because
+     * the handshake would fail. A server runs without keys if it listens on loopback, or if its configuration allows
+     * that.
      */
     private static boolean usesTls(DoctorContext context) {
         return context.status().map(status -> status.security().equals("tls")).orElse(true);

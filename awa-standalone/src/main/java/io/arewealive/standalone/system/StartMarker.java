@@ -32,7 +32,7 @@ public enum StartMarker {
     /** Creates the marker, and the data directory if it is missing. */
     public void create(Path dataDirectory) throws IOException {
         Path file = Files.createDirectories(dataDirectory).resolve(fileName);
-        BusyFiles.deleteIfExists(file); // an existing file could be a link
+        BusyFiles.deleteIfExists(file); // delete first, because an existing file could be a link
         Files.createFile(file);
         Ownership.transferToOwner(dataDirectory);
     }

@@ -36,8 +36,8 @@ record IcingaObjects(NagiosObjects objects) {
                 "    \"--min-online\" = \"$awa_min_online$\"",
                 "  }",
                 "}",
-                // The cluster host uses a separate check command with these arguments. If the arguments were host
-                // variables, the host's services would inherit them.
+                // Define a separate check command with extra arguments for the Icinga host that represents the cluster.
+                // If the arguments were host variables instead, the host's services would inherit them.
                 "object CheckCommand \"" + objects.command() + "-answers\" {",
                 "  import \"" + objects.command() + "\"",
                 "  arguments += {",

@@ -20,8 +20,8 @@ public record ObjectCheck(String kind, String name) {
     private static final Pattern SAFE_NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
     /**
-     * The maximum length of the {@code --except} list. The cluster check lists all objects there, and Nagios limits a
-     * command to 8 KB.
+     * The maximum length of the {@code --except} list, in which the cluster check names all objects that have their own
+     * check. The length is limited because Nagios limits a command to 8 KB.
      */
     private static final int MAX_LIST_LENGTH = 6_000;
 

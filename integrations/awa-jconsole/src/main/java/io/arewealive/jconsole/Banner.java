@@ -39,7 +39,9 @@ final class Banner {
     void show(TabState state, long nowNanos) {
         Headline headline = state.headline(nowNanos);
         for (JPanel each : List.of(panel, lines)) {
-            each.setOpaque(true); // JConsole makes all panels of a tab opaque or transparent, depending on the theme
+            // Make the panel opaque on every update, because JConsole makes all panels of a tab opaque or transparent,
+            // depending on the theme.
+            each.setOpaque(true);
             each.setBackground(color(headline.verdict()));
         }
         verdict.setText(headline.verdict().title());

@@ -80,7 +80,7 @@ record ClusterView(Map<String, Awa> running, Network network) {
         long reached =
                 status.voters().stream().filter(voter -> reaches(viewer, voter)).count();
         if (2 * reached == status.voters().size()) {
-            return true; // the tie-breaker decides
+            return true; // accept either quorum state, because the tie-breaker decides
         }
         return 2 * reached < status.voters().size()
                 ? !status.quorum()

@@ -147,7 +147,7 @@ final class RunningCluster {
                 .data(directory.path().resolve(name))
                 .lifetime(Lifetime.PERMANENT) // keep killed nodes in the table, however far the clock advances
                 .set("awa.store", "none")
-                .set("awa.guard", "false") // the guard reports the exit of the JVM, not of a single node
+                .set("awa.guard", "false") // the crash notifier reports only the exit of the whole JVM
                 .resource(InstantSource.class, clock);
     }
 

@@ -26,9 +26,9 @@ final class AwaLock extends AbstractSimpleLock {
     }
 
     /**
-     * Waits for the node's first join, and returns the configuration with its deadlines postponed by the time waited.
-     * Returns empty if the lock was held at some point during the wait. Without the wait, the caller would have found
-     * the lock taken and skipped its task.
+     * Waits until the node has joined its cluster for the first time, and returns the configuration with its deadlines
+     * postponed by the time waited. Returns empty if the lock was held at some point during the wait, because a caller
+     * that had not waited would have found the lock taken and skipped its task.
      */
     static Optional<LockConfiguration> afterFirstJoin(Failover failover, LockConfiguration configuration) {
         long startNanos = System.nanoTime();

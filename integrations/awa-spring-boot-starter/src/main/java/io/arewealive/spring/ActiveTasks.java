@@ -207,11 +207,13 @@ final class ActiveTasks {
     }
 
     /**
-     * Called when the context has restarted and a new {@code ActiveTasks} replaces this object. Withdraws the
-     * candidacies of the leader tasks, and prevents this object from closing any leadership later.
+     * Called when the context has restarted and a new {@code ActiveTasks} replaces this object. Closes every leadership
+     * that has a leader task, even if {@link LeaderOnly} methods share that leadership. Afterward, this object closes
+     * no more leaderships.
      *
-     * <p>A call that was running when the context stopped may still be running. Its {@link Leadership} is then still
-     * open, and the new tasks receive the same {@code Leadership}, so this object must not close it.
+     * <p>A leadership that only {@code LeaderOnly} methods use may still be open, because a call from before the stop
+     * may still be running. The new {@code ActiveTasks} then receives the same {@link Leadership}, so this object must
+     * not close it when the call returns.
      */
     synchronized void replace() {
         endCandidacies(whileLeader);

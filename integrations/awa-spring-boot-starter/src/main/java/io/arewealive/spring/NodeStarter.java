@@ -55,8 +55,8 @@ final class NodeStarter {
         if (launch == Launch.TRAINING) {
             return startIdle();
         }
-        // If a test context has customizers, launch it as TEST_CODE, so that the node uses the DataSource. A customizer
-        // may rely on the database.
+        // If a test context has customizers, treat it as TEST_CODE, so that the node uses the DataSource. This is
+        // needed because a customizer may rely on the database.
         AwaBuilder builder =
                 builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
         if (launch == Launch.APPLICATION) {
@@ -151,8 +151,8 @@ final class NodeStarter {
     }
 
     /**
-     * Sets defaults for tests and training runs, so that any number of nodes can start in the same JVM and working
-     * directory.
+     * Sets defaults for tests and for class data sharing (CDS) training runs, so that any number of nodes can start in
+     * the same JVM and working directory.
      */
     private void leaveNoTraces(AwaBuilder builder) {
         String origin = "default of the Spring Boot starter in tests";

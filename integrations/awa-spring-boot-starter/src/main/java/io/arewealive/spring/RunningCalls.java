@@ -23,9 +23,9 @@ final class RunningCalls {
     }
 
     /**
-     * Runs the call, or skips it during the shutdown. A call is skipped only once all calls that started before the
-     * shutdown have returned. Until then, the new call may be part of one of those calls, even if it runs on another
-     * thread.
+     * Runs the call, unless the shutdown has begun and all calls from before the shutdown have returned. While one of
+     * those earlier calls is still running, a new call is allowed, because it may be part of the earlier call, even on
+     * another thread.
      */
     <E extends Throwable> void run(String name, Call<E> call) throws E {
         runEvenIfClosed(name, () -> {

@@ -23,9 +23,9 @@ import java.util.concurrent.ExecutionException;
  */
 final class SkippedCalls {
     /**
-     * The request topic on which every instance with {@link LeaderOnly} methods answers. It is queried if the leader
-     * refuses a request on a method's own topic. If the leader answers here, it lacks that method. If not, it may run
-     * an earlier AWA version.
+     * The request topic on which every instance with {@link LeaderOnly} methods answers. Each method also has its own
+     * topic. If the leader refuses a request on a method's topic, this class asks again on this general topic. An
+     * answer means that the leader lacks the method. No answer means that the leader may run an earlier AWA version.
      */
     private static final String TOPIC = "awa.leader-only";
 

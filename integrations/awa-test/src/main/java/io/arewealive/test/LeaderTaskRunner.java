@@ -52,7 +52,9 @@ final class LeaderTaskRunner {
     private void run(long token, Optional<Thread> previous) {
         try {
             if (previous.isPresent()) {
-                TaskThreads.join(previous.get()); // wait here, because Leadership.resign does not wait for the task
+                // Wait for the previous run of the task here, because Leadership.resign does not wait for the task to
+                // return.
+                TaskThreads.join(previous.get());
             }
             task.run(token);
             if (Thread.currentThread().isInterrupted() && node.read(() -> token == currentToken)) {

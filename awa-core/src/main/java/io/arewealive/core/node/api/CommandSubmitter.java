@@ -40,9 +40,9 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
     }
 
     /**
-     * Submits a command and waits for its outcome. The id prevents the command from being executed twice. An id that
-     * was not created by {@link #newCommandId}, such as an id from an older client, gives that protection only as long
-     * as the command's outcome is stored.
+     * Submits a command and waits for its outcome. The id prevents the command from being executed twice. If
+     * {@link #newCommandId} did not create the id, as with an older client, this protection lasts only while the
+     * cluster stores the command's outcome.
      */
     public Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
@@ -50,7 +50,8 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
         Duration left = calls.startup().await(timeout);
         Outcome outcome = send(id, command, left);
         if (isEarlyId && outcome instanceof Outcome.Unknown unknown && unknown.forgotten()) {
-            // Retry with a new id. This is safe, because the cluster never applies the command under the old id.
+            // The id was created before this node knew the commit index, so the cluster mistook the command for an old
+            // retry. Retry with a new id. This is safe, because the cluster never applies the command under the old id.
             return send(newCommandId(), command, left);
         }
         return outcome;

@@ -65,9 +65,9 @@ public final class CoreEvents implements Events {
     /**
      * Returns the cluster events in memory whose number is greater than {@code number}.
      *
-     * <p>The events come from the snapshot of the replicated state first. Unlike the event bus, the snapshot also has
-     * the events from before this node's startup. Events that are newer than the snapshot come from the bus, unless
-     * they belong to an earlier epoch.
+     * <p>The main source is the snapshot of the replicated state, because it also has the events from before this
+     * node's startup. The event bus adds the events that are newer than the snapshot. The bus is ignored if its events
+     * belong to an earlier epoch, that is, to the log from before a recovery.
      */
     private List<Event> recentOfCluster(long number) {
         NodeSnapshot snapshot = snapshots.latest();

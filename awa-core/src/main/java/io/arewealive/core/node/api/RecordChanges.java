@@ -45,8 +45,8 @@ record RecordChanges(
     }
 
     /**
-     * Like {@link #apply(CommandId, Duration, Request)}, but first waits, within the timeout, until {@code isCurrent}
-     * confirms that the records reflect the caller's earlier calls.
+     * Like {@link #apply(CommandId, Duration, Request)}, but first waits until {@code isCurrent} confirms that the
+     * records reflect the caller's earlier calls. The wait counts toward the timeout.
      */
     Outcome apply(CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
         CommandSubmitter.requireTimeout(timeout);

@@ -156,8 +156,9 @@ public final class StatusAssembler {
     }
 
     /**
-     * Returns the status with the problems that this node observes, for the evaluation of alerts. Jobs are the
-     * expensive part, so they are included only on the node that writes the alerts. Must not be called concurrently.
+     * Returns the status from which alerts are evaluated, including the problems that this node observes. Computing the
+     * status of jobs is expensive, so jobs are included only if this node is the {@link AlertWriter}. Must not be
+     * called concurrently.
      */
     public ClusterStatus forAlerts() {
         ClusterStatus status = snapshots.latest().status();
@@ -236,11 +237,12 @@ public final class StatusAssembler {
     }
 
     /**
-     * Returns the status to use when interpreting the records of exclusive work, such as jobs and packages. If this
-     * node's records are not being updated, the result is a copy of the status that shows no quorum, because the
-     * records are then as unreliable as without a quorum.
+     * Returns the status to use when interpreting the replicated records of exclusive work, such as jobs and packages.
+     * This node's records become outdated if writes are stalled or its log is not writable. The records are then as
+     * unreliable as without a quorum, so the result is a copy of the status that shows no quorum.
      *
-     * <p>That copy is never published, because the quorum flag also controls claims, fencing and readiness.
+     * <p>That copy is never published, because the quorum flag also controls fencing, readiness and whether this node
+     * claims work.
      */
     private static ClusterStatus forRecords(ClusterStatus status) {
         if (!WriteFailures.hasOutdatedRecords(status)) {
@@ -295,8 +297,8 @@ public final class StatusAssembler {
     }
 
     /**
-     * Returns one part of the status. If computing the part fails, returns the fallback and adds a critical problem,
-     * because the part may have contained a critical problem.
+     * Computes one part of the status. If the computation fails, returns the fallback and adds a problem to
+     * {@code added}. That problem is critical, because the missing part could be hiding a critical problem.
      */
     private <T> T part(String name, T fallback, List<Problem> added, Supplier<T> source) {
         try {

@@ -21,15 +21,15 @@ public final class IgnoredSettings {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
     /**
-     * The delay before a warning. Within this time, the cluster adopts new values after the last node of a rollout has
+     * The delay before a warning. It gives the cluster time to adopt new values after the last node of a rollout has
      * joined.
      */
     private static final long DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
-     * How long after this node has joined the warning is suppressed for a value that the cluster may still adopt. The
-     * cluster adopts such a value once all nodes have it, and the deployment that brings it to the other nodes may
-     * still be in progress.
+     * How long to postpone the warning about a value that the cluster may still adopt, counted from when this node
+     * joined. The cluster adopts such a value once all nodes have it, and the deployment of the other nodes may still
+     * be in progress.
      */
     private static final long DEPLOYMENT_NANOS = Duration.ofMinutes(15).toNanos();
 

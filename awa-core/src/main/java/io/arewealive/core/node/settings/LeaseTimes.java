@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Provides the lease timing. The timing follows the cluster-wide settings, and is lengthened if this node has chosen a
- * long lease. Thread-safe.
+ * Provides the lease timing, which follows the cluster-wide settings. The timing is lengthened if this node has chosen
+ * a "long lease", because it has too little CPU time to renew the configured lease reliably. Thread-safe.
  *
- * <p>There is one exception. If all cluster-wide settings have their defaults, nodes with older AWA versions each use
- * the lease from their own configuration. This node does the same until {@link SettingsAdoption} has compared the
- * configurations of the nodes. Otherwise, an upgrade could shorten the lease.
+ * <p>There is one exception, which keeps an upgrade from shortening the lease. If all cluster-wide settings have their
+ * defaults, a node with an older AWA version uses the lease from its own configuration. This node does the same until
+ * {@link SettingsAdoption} has compared the configurations of the nodes.
  */
 public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
@@ -46,11 +46,11 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     }
 
     /**
-     * Returns true if this node may choose a long lease under the given cluster-wide settings.
+     * Returns true if this node may extend its lease to cope with CPU starvation, under the given cluster-wide
+     * settings. An explicitly configured lease or profile forbids the extension.
      *
-     * <p>A non-default lease in the node's own configuration prevents a long lease only after the cluster has adopted
-     * that setting. If it prevented a long lease earlier, the node would have to use the short default lease during a
-     * rollout.
+     * <p>If this node's configuration has a non-default lease, the extension is forbidden only after the cluster has
+     * adopted that setting. Otherwise, the node would have to use the short default lease during a rollout.
      */
     public boolean leavesChoice(Map<String, String> cluster) {
         return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));
@@ -61,9 +61,10 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     }
 
     /**
-     * Returns true if the cluster has not yet decided on this node's lease: the node's configuration has a non-default
-     * lease, and the cluster has neither cluster-wide settings nor a {@link ReleaseValues#AGREED} record. If the node
-     * started now, it would use its own lease instead of the cluster's lease.
+     * Returns true if the cluster has not yet decided whether to adopt this node's lease duration. Two conditions must
+     * hold: the node's configuration has a non-default lease, and the cluster has neither cluster-wide settings nor a
+     * {@link ReleaseValues#AGREED} record. A node that starts in this state uses its own lease duration instead of the
+     * cluster's.
      */
     synchronized boolean isUndecided(NodeSnapshot snapshot) {
         hasSeenSettings |= !snapshot.settings().isEmpty();
@@ -73,8 +74,8 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
     }
 
     /**
-     * Returns true if this node uses its own lease. Once the node has seen cluster-wide settings, it does not return to
-     * its own lease even if an operator restores the defaults.
+     * Returns true if this node uses the lease duration from its own configuration instead of the cluster's. Once the
+     * node has seen cluster-wide settings, the result stays false, even if an operator restores the defaults.
      */
     synchronized boolean usesOwnLease(NodeSnapshot snapshot) {
         return isUndecided(snapshot) && !hasSeenSettings;

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The cluster-wide settings in the configuration of one instance, or the values on which all instances agree.
+ * The cluster-wide settings that a release of the application configures: either the values of one instance, or the
+ * values on which all instances agree.
  *
  * @param hasDatabase whether the instances use a discovery table. Without a discovery table, the values include only
  *     the {@linkplain LeaseTimes lease} and {@code awa.min-instances}, a setting that never stops work. Other settings
@@ -25,8 +26,8 @@ import java.util.stream.Collectors;
 record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
     /**
-     * The record of the values that all instances had when they last agreed. Only a difference from these values counts
-     * as a change by a release.
+     * The replicated record that stores the last values on which all instances agreed. A release of the application
+     * counts as changing a setting only if its value differs from the value in this record.
      */
     static final RecordType<ReleaseValues> AGREED = RecordType.in(
             "release-settings",
@@ -56,7 +57,7 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
     /**
      * Returns the values that a release of the application can change at any time. Without a database, the result omits
-     * the lease, because the nodes' leases are then compared only once.
+     * the lease duration, because such a cluster compares the lease durations of its nodes only once.
      */
     ReleaseValues changeable() {
         Map<String, String> changeable = new TreeMap<>(values);
@@ -71,9 +72,9 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /**
-     * Returns the previous values to assume if the cluster has no {@link #AGREED} record, as after an upgrade. A
-     * setting is marked as {@link #UNKNOWN} if it is stored in the cluster and is also in the configuration of any
-     * instance, because there is no way to tell whether the release has changed it.
+     * Returns a substitute for the {@link #AGREED} record if the cluster has none, as after an upgrade. The substitute
+     * contains {@link #UNKNOWN} for each setting that both the cluster and at least one instance have set. For such a
+     * setting, there is no way to tell whether the release has changed it.
      */
     static ReleaseValues assumed(List<ReleaseValues> instances, Map<String, String> stored) {
         Map<String, String> values = new TreeMap<>();
@@ -83,8 +84,9 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /**
-     * Returns the previous values, updated with the values that all instances now have. A value that the instances no
-     * longer set is kept, because an instance may be a one-off command that runs without any settings.
+     * Returns the previous values, updated with the values that all instances now have. If the instances have stopped
+     * setting a value, the previous value is kept, because an instance may be a one-off command that runs without any
+     * settings.
      */
     ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues previous) {
         Map<String, String> agreed = new TreeMap<>(previous.values);

@@ -36,12 +36,13 @@ import java.util.stream.Stream;
 
 /**
  * Applies the cluster-wide settings that a release of the application has changed, once all instances have the new
- * values. A cluster that is stored in a database persists across releases. Without this class, the first release would
- * determine its settings forever. Clusters without a database adopt only {@linkplain ReleaseValues two settings}.
+ * values. This is called adoption. A cluster that is stored in a database persists across releases, so without adoption
+ * it would keep the settings of the first release forever. Clusters without a database adopt only
+ * {@linkplain ReleaseValues two settings}.
  *
- * <p>While the Raft leader's configuration differs from {@link ReleaseValues#AGREED}, the leader asks all nodes for
- * their values whenever the nodes change. The leader stores the settings first and the agreed values last, so that
- * another leader can complete an interrupted adoption.
+ * <p>While the Raft leader's configuration differs from the {@link ReleaseValues#AGREED} record, the leader asks all
+ * nodes for their values whenever the set of nodes changes. The leader stores the settings first and that record last,
+ * so that another leader can complete an interrupted adoption.
  */
 public final class SettingsAdoption implements AutoCloseable {
 
@@ -230,8 +231,8 @@ public final class SettingsAdoption implements AutoCloseable {
     }
 
     /**
-     * Returns the next key to adopt. The keys that determine the lease come first, because nodes stop using their own
-     * lease as soon as any setting is stored.
+     * Returns the next key to adopt. The keys that determine the lease duration come first, because nodes switch from
+     * their own lease duration to the cluster's as soon as any cluster-wide setting is stored.
      */
     private Optional<String> next(Set<String> open, Map<String, String> refusals) {
         Map<String, String> stored = snapshots.latest().settings();

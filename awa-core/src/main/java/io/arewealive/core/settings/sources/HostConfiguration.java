@@ -32,7 +32,7 @@ final class HostConfiguration {
         List<HostSource> sources = reader.sources();
         List<SettingsLayer> layers = new ArrayList<>();
         for (HostSource source : sources) {
-            // As in the launcher, an environment variable overrides the dotted key.
+            // Within one source, AWA_NODE_NAME overrides awa.node.name, as in the launcher.
             layers.add(source.environmentVariables(problems));
             layers.add(source.dottedKeys(problems).withVariables(reader::valueOf));
         }

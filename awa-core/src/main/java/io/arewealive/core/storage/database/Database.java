@@ -71,7 +71,9 @@ final class Database {
         SessionCustomizer customizer = session -> {
             session.getSessionLog().setLevel(SessionLog.OFF);
             if (session.getDatasourceLogin() instanceof DatabaseLogin login) {
-                login.setQueryRetryAttemptCount(0); // The writer does its own retries, and may be closed between them.
+                // Disable EclipseLink's retries. The store's writer does its own retries, and can be closed between two
+                // attempts.
+                login.setQueryRetryAttemptCount(0);
             }
             session.getDescriptors()
                     .values()

@@ -43,8 +43,8 @@ final class FileBackend implements StoreBackend {
     private long committedLogBytes = Long.MAX_VALUE;
 
     /**
-     * True if the damaged database cannot be closed. Its path then remains in use until this process exits, and the new
-     * database stays in {@code db.new}.
+     * True if the damaged database cannot be closed. HSQLDB then keeps its path in use until this process exits, so the
+     * new database stays in {@code db.new}.
      */
     private boolean cannotClose;
 
@@ -98,7 +98,7 @@ final class FileBackend implements StoreBackend {
         try {
             if (cannotClose) {
                 keepDamaged();
-                return open(next, false); // renamed at the next startup
+                return open(next, false); // the next startup renames db.new to db
             }
             if (keep) {
                 keepDamaged();
@@ -134,8 +134,8 @@ final class FileBackend implements StoreBackend {
     }
 
     /**
-     * Defragments a large data file once more events have been deleted than remain. HSQLDB reuses the space of deleted
-     * rows, but does not shrink the file by itself.
+     * Defragments a large data file when the deleted events outnumber the remaining events. HSQLDB reuses the space of
+     * deleted rows, but does not shrink the file by itself.
      */
     @Override
     public void deleted(Database database, long events, long left) throws SQLException {

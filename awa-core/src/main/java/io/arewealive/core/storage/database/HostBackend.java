@@ -47,8 +47,8 @@ final class HostBackend implements StoreBackend {
     }
 
     /**
-     * Claims a set of tables for this node and then runs a task. The claim is repeated each time because another node
-     * may have taken over the previous set.
+     * Claims a set of tables for this node and then runs a task. Every call claims the tables again, because another
+     * node may have taken over the set that this node used before.
      */
     private boolean withTables(Work work) throws SQLException {
         try (Connection connection = connect()) {

@@ -53,8 +53,8 @@ final class JpaStore implements TableStore {
     private boolean uncertain;
 
     /**
-     * The local events that were read for a failed rebuild. The next attempt needs them, because the tables may have
-     * been dropped.
+     * The local events that were read from the database before a rebuild that then failed. The next attempt uses this
+     * copy, because the failed rebuild may have dropped the tables.
      */
     private List<Event> savedEvents = List.of();
 

@@ -61,7 +61,8 @@ public final class LimitedConnection implements AutoCloseable {
      */
     private static OptionalInt limitResponseTime(Connection connection, int limit) {
         try {
-            // HSQLDB rejects the call with SQL state 0A000, after which HikariCP discards the connection.
+            // Skip HSQLDB. It rejects the network timeout with SQL state 0A000, and HikariCP then discards the
+            // connection.
             if (!connection.getMetaData().getDatabaseProductName().startsWith("HSQL")) {
                 int previous = connection.getNetworkTimeout();
                 if (previous == 0 || previous > limit) {

@@ -46,7 +46,8 @@ final class PersistenceUnit implements PersistenceUnitInfo {
         return PersistenceUnitTransactionType.RESOURCE_LOCAL;
     }
 
-    // The interface has no null annotations, and a resource-local unit has no JTA data source.
+    // Returns null, because a resource-local unit has no JTA data source. The warning is suppressed because the
+    // interface has no null annotations.
     @Override
     @SuppressWarnings("NullAway")
     public DataSource getJtaDataSource() {

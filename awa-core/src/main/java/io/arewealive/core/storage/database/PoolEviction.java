@@ -45,8 +45,8 @@ public final class PoolEviction {
             // Provoke a failure, because some pools notice a dead connection only when a call fails.
             connection.createStatement().close();
         } catch (SQLException | ReflectiveOperationException | RuntimeException | AbstractMethodError e) {
-            // The last call is expected to fail. If an earlier call failed, the pool's own validation has to detect the
-            // broken connection.
+            // createStatement() is expected to fail. If an earlier call failed instead, the pool's own validation has
+            // to detect the broken connection.
         }
     }
 

@@ -21,8 +21,8 @@ interface StoreBackend {
     Database replaceWith(Database filled, boolean keep) throws SQLException;
 
     /**
-     * Called after each successful transaction, except the event deletions that {@link #deleted} reports. Lets the
-     * backend limit how much the next startup has to replay.
+     * Called after each successful transaction, so that the backend can limit how much the next startup has to replay.
+     * After a deletion of events, {@link #deleted} is called instead.
      */
     default void written(Database database) throws SQLException {}
 

@@ -67,7 +67,7 @@ public interface TableQuery<T> {
         } catch (SQLException e) {
             rollBack(connection, e);
             try {
-                return run(); // another node created it at the same time
+                return run(); // another node may have just created the table
             } catch (SQLException stillMissing) {
                 throw neitherReadNorCreated(stillMissing, e);
             }
@@ -94,7 +94,7 @@ public interface TableQuery<T> {
             if (!mayBeMissing(e)) {
                 throw e;
             }
-            return; // the system catalog may be unreadable
+            return; // skip the check, because the system catalog may be unreadable
         }
         throw new SQLException(
                 "permission denied for " + schema + "." + table

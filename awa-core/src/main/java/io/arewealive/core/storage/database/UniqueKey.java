@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks that a table has its primary key. A PostgreSQL restore adds the key only after it has loaded the rows, and
- * fails if AWA has inserted duplicate keys in the meantime.
+ * Checks that a table has its primary key. The key is missing during a PostgreSQL restore, which loads the rows first
+ * and adds the key afterward. The restore would fail if AWA inserted duplicate keys in the meantime.
  *
  * @param columns the key columns; any unique index that includes the last column is accepted
  */

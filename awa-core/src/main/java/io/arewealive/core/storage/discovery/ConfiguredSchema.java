@@ -46,8 +46,8 @@ final class ConfiguredSchema {
                         DiscoveryTable.DATA_ERROR));
         var table = new TableName(Optional.of(schema), DEFAULT_TABLE.name());
         Optional<String> elsewhere = hasRows(connection, table) ? Optional.empty() : findRows(connection);
-        // Check the configured table again. It may be the same table that findRows has just found, if another instance
-        // inserted its first rows between the two queries.
+        // Check the configured table again. Another instance may have inserted the first rows between hasRows and
+        // findRows. In that case, findRows may have found the configured table itself.
         if (elsewhere.isPresent() && !hasRows(connection, table)) {
             throw new SQLException(
                     "cluster " + cluster + " is registered in " + elsewhere.get() + ", so awa.discovery.schema="

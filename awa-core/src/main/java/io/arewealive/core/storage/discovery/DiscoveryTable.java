@@ -111,8 +111,8 @@ public final class DiscoveryTable {
     }
 
     /**
-     * Returns all rows, and verifies with a test write that the table is writable. The test write is rolled back
-     * because its second change matches no row.
+     * Returns all rows, and verifies with a test write that the table is writable. The test write leaves nothing
+     * behind: its second change deliberately matches no row, which causes a rollback.
      */
     public List<DiscoveryRow> listIfWritable() throws SQLException {
         List<DiscoveryRow> rows = list();
@@ -199,8 +199,9 @@ public final class DiscoveryTable {
     }
 
     /**
-     * Returns true if an earlier attempt has already stored this row. PostgreSQL can show a row before the synchronous
-     * standby has received it. On PostgreSQL, this method therefore writes the row again, which waits for the standby.
+     * Returns true if an earlier attempt has already stored this row. On PostgreSQL, a row can be visible before the
+     * synchronous standby has received it. This method therefore writes the row again on PostgreSQL, because a write
+     * waits for the standby.
      */
     private boolean isStored(LimitedConnection connection, DiscoveryRow row) throws SQLException {
         return select(connection).contains(row)
@@ -305,8 +306,9 @@ public final class DiscoveryTable {
     }
 
     /**
-     * Throws if the row shows that a case-insensitive table already holds a cluster whose name differs only in case.
-     * The cluster that registered first can continue to use the table.
+     * Throws if a row shows that the table already holds another cluster whose name differs only in case. A
+     * case-insensitive table cannot distinguish the two clusters. The cluster that registered first can continue to use
+     * the table.
      */
     private void rejectNamesake(DiscoverySql sql, String key, String name) throws SQLException {
         if (key.equals(ClusterEntry.KEY) || key.equals(DiscoveryRow.KEYS)) {

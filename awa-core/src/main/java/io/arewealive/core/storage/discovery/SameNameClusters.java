@@ -38,8 +38,8 @@ public final class SameNameClusters {
             AND has_schema_privilege(relnamespace, 'USAGE') AND has_table_privilege(oid, 'SELECT') ORDER BY oid DESC LIMIT 10""";
 
     /**
-     * Sets short timeouts, so that the queries do not wait for a table that a restore has locked. The quorum may depend
-     * on this thread's next request.
+     * Sets short timeouts, so that the queries do not wait for a table that a restore has locked. Such a wait would
+     * delay this thread's next request, and the quorum may depend on that request.
      */
     private static final String NO_WAITING =
             "SELECT set_config('lock_timeout', '10ms', true), set_config('statement_timeout', '100ms', true)";

@@ -27,8 +27,9 @@ final class TableLocation {
             "SELECT oid, relnamespace::regnamespace::text FROM pg_class WHERE relname = 'awa_discovery' AND pg_table_is_visible(oid) = ? LIMIT 1000";
 
     /**
-     * Identifies the table that was found. On PostgreSQL this is the table's OID, which changes in a restore but not in
-     * a move to another schema. On other databases it is the catalog name.
+     * Identifies the table that was found. On PostgreSQL, the value is the table's OID. The OID changes when the table
+     * is restored, but not when the table is moved to another schema. On other databases, the value is the catalog
+     * name.
      */
     private volatile Optional<String> known = Optional.empty();
 

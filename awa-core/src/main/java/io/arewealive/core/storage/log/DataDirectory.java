@@ -36,12 +36,14 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory if it does not exist, locks it, and increments the incarnation of this node.
+     * Creates the directory if it does not exist, locks it, and increments this node's incarnation number, which
+     * identifies one startup of the node.
      *
      * <p>If there is a log, the new incarnation is stored only when the log has been opened ({@link #openLog}), so that
      * a failed startup changes nothing.
      *
-     * @param clusterName the name for a new directory; an existing one keeps the name with which it was created
+     * @param clusterName the cluster name for a new directory; an existing directory keeps the name with which it was
+     *     created
      * @throws StartException if the directory cannot be written, is in use, or its identity is damaged; nothing remains
      *     locked
      */
@@ -105,9 +107,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Switches to the log of another epoch; durable when this returns. The former log remains on the disk unchanged.
+     * Switches to the log of another {@link Epoch}. The switch is durable when this method returns. The previous log
+     * remains on the disk unchanged.
      *
-     * <p>The caller closes the current log before this call, and opens the new one after it.
+     * <p>The caller must close the current log before this call, and open the new log afterward.
      */
     public synchronized void beginEpoch(Epoch epoch) {
         try {
@@ -119,8 +122,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Like {@link #beginEpoch}, for the node that starts the epoch with this snapshot. After a crash, the node has
-     * either its former log or the complete new one.
+     * Like {@link #beginEpoch}, but for the node that starts the epoch. The new log begins with the given snapshot.
+     * After a crash, the node has either its previous log or the complete new log.
      */
     public synchronized void formCluster(UUID clusterId, Epoch epoch, SnapshotMeta meta, Bytes state) {
         try {
@@ -159,8 +162,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Stores the settings with which this node was started, for its next start; durable when this returns. Writes
-     * nothing if they are unchanged.
+     * Stores the settings with which this node was started, for use at its next startup. The settings are durable when
+     * this method returns. Writes nothing if the settings are unchanged.
      */
     public synchronized void started(Map<String, String> settings) throws IOException {
         if (path.isPresent() && !settings.equals(LastStart.read(path.get()))) {
@@ -170,7 +173,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * Returns true if a running node has locked the directory. That node's own process must not call this method,
-     * because it would lose the lock.
+     * because the call would release the process's lock.
      */
     public static boolean isInUse(Path directory) throws IOException {
         return DirectoryLock.isHeld(directory);
@@ -212,8 +215,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Announces that the directory will be closed soon: the next instance that opens it waits instead of failing. Does
-     * not block, except for access to the lock file.
+     * Records in the lock file that the directory will be closed soon. The next instance that opens the directory then
+     * waits instead of failing. Does not block, except for access to the lock file.
      */
     public void announceClose() throws IOException {
         if (lock.isPresent()) {

@@ -134,8 +134,8 @@ public final class FileLog implements AutoCloseable {
     }
 
     /**
-     * Writes the commit index if no batch has included it yet. A node that restarts without its peers can then show all
-     * the state that it showed before.
+     * Writes the commit index if no batch has included it yet. If the node then restarts without its peers, it can
+     * still show all the state that it showed before the restart.
      */
     public void writeCommit() {
         if (hasUnwrittenCommit()) {

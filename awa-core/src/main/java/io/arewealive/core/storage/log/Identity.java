@@ -13,7 +13,8 @@ import java.util.UUID;
  * @param clusterId the id of the node's cluster; empty until the node has joined a cluster
  * @param clusterName the name of the cluster for which the directory was created
  * @param epoch the epoch of the log in this directory
- * @param starts the incarnations; each startup adds an incarnation, which is durable before any other node learns of it
+ * @param starts the incarnation numbers, one for each startup of the node. A new number is durable before any other
+ *     node learns of it
  */
 public record Identity(
         NodeId node, Optional<UUID> clusterId, String clusterName, Epoch epoch, IncarnationHistory starts) {

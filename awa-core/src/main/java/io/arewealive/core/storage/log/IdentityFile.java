@@ -26,8 +26,9 @@ record IdentityFile(Identity identity, boolean hasLog) {
 
     static final String NAME = "identity";
     /**
-     * The newest format version. In the first epoch the file is written with version 1, so that older software can
-     * still use the directory. In later epochs the log is in another directory, so older software must refuse the file.
+     * The newest format version. While the log is in its first {@link Epoch}, the file is written with version 1, so
+     * that older software can still use the data directory. Later epochs keep their log in another subdirectory. The
+     * file is then written with this version, so that older software refuses it.
      */
     static final int VERSION = 2;
 
@@ -104,7 +105,9 @@ record IdentityFile(Identity identity, boolean hasLog) {
         if (count == 0) {
             return IncarnationHistory.NONE;
         }
-        String mark = values.get("mark"); // Files from early versions have neither a mark nor previous incarnations.
+        // The mark is the random part of the incarnation number. Files from early versions have neither a mark nor
+        // previous incarnations.
+        String mark = values.get("mark");
         List<Long> starts = new ArrayList<>();
         starts.add(mark == null ? count : Incarnation.of(count, Integer.parseUnsignedInt(mark, 16)));
         if (values.containsKey(BEFORE)) {

@@ -39,9 +39,9 @@ record LogRecovery(
     /** A change that must be made before the first write. */
     sealed interface Repair {
         /**
-         * Rewrites a segment without any partial batch that a crash left behind. The last segment is rewritten at every
-         * startup: if a sync failed in the previous run, the data just read may exist only in the operating system's
-         * page cache.
+         * Rewrites a segment, omitting any partial batch that a crash left behind. The last segment is rewritten at
+         * every startup. The reason is that a sync may have failed in the previous run, in which case the data may
+         * exist only in the operating system's page cache.
          */
         record Rewrite(SegmentHeader segment, Bytes contents) implements Repair {}
 
@@ -119,8 +119,8 @@ record LogRecovery(
             if (isVoid) {
                 repairs.add(new Repair.Reset(snapshotIndex));
             }
-            // Delete older snapshots last. The file name of the newest snapshot is certain to be durable only after the
-            // segment rewrite, which is an earlier repair.
+            // Delete older snapshots last, after the segment rewrite. Only after that rewrite is the file name of the
+            // newest snapshot certain to be durable.
             deleteAll(file ->
                     file.startsWith(SnapshotFile.PREFIX) && file.compareTo(SnapshotFile.nameOf(snapshotIndex)) < 0);
             RecoveredState recovered = new RecoveredState(

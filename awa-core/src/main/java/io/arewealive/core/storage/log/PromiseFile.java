@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Stores the promise that this node makes while a cluster is bootstrapped from an address list. The file contains a
- * CRC-32C followed by the promise, and is written under a temporary name, synced and renamed. The file is not needed
+ * Stores the Paxos promise that this node makes while a cluster is bootstrapped from an address list. The file contains
+ * a CRC-32C followed by the promise, and is written under a temporary name, synced and renamed. The file is not needed
  * once the node belongs to a cluster.
  */
 final class PromiseFile {

@@ -32,7 +32,7 @@ public final class StateFiles {
     }
 
     /**
-     * Returns the promise that this node made while bootstrapping a cluster from an address list.
+     * Returns the Paxos promise that this node made while bootstrapping a cluster from an address list.
      *
      * @throws StartException if the promise is damaged
      */
@@ -88,7 +88,8 @@ public final class StateFiles {
     }
 
     /**
-     * Returns the lineage of the discovery table with which this directory was last used.
+     * Returns the {@link Lineage} of the discovery table with which this directory was last used. A lineage identifies
+     * a table, and records where the table's log came from.
      *
      * @throws StartException if the file is damaged
      */
@@ -127,8 +128,9 @@ public final class StateFiles {
      * Marks this directory so that no node can start in it again. Used for an old copy of a data directory, which lacks
      * votes or entries that the node has acknowledged.
      *
-     * <p>Comparing incarnations at each startup would not be enough. Each startup increments the incarnation, so the
-     * directory would appear current after a few more startups.
+     * <p>Without the mark, a node would have to recognize the old copy at each startup by its outdated incarnation
+     * number. That would not be enough: each startup increments the number, so the copy would appear current after a
+     * few more startups.
      */
     public void markOutdated(String message) {
         synchronized (monitor) {

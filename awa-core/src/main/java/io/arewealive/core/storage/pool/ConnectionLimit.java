@@ -13,7 +13,8 @@ import java.util.OptionalLong;
 
 /**
  * Reports that the database has reached its connection limit. While the application's pool on this node cannot grow,
- * this class also sends a request to all nodes to test whether the limit has been reached.
+ * this class also asks all nodes to test whether the limit has been reached. A node that finds the limit reached may
+ * close its dedicated connection ({@link OwnConnection}) to free a slot.
  *
  * <p>Without this request, a node would notice the limit only when it next renews its dedicated connection. By then,
  * the application's wait for a connection would have timed out.

@@ -31,14 +31,15 @@ public final class HostConnections implements Connections, AutoCloseable {
     public static final Duration LIFETIME = Duration.ofSeconds(30);
 
     /**
-     * How long a request waits for the pool before it takes the dedicated connection, if that is available. This is far
-     * shorter than the delay that pauses leader tasks.
+     * How long a request waits for the pool before it takes the dedicated connection, if that connection is available.
+     * A database delay must be far longer than this before leader tasks are paused.
      */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
     /**
-     * The network timeout for connections from a pool that might hand out a closed connection again. A slow request is
-     * abandoned earlier, but its connection stays open until this timeout.
+     * The network timeout for borrowed connections that cannot be evicted from their pool. The timeout closes the
+     * connection, and such a pool might hand out the closed connection again. A slow request is abandoned earlier, but
+     * its connection stays open until this timeout.
      */
     private static final Duration TIMEOUT_WITHOUT_EVICTION = Duration.ofSeconds(30);
 
@@ -161,15 +162,16 @@ public final class HostConnections implements Connections, AutoCloseable {
             demand(found.get());
         }
         if (pool.allowsSuspension() && !poolWouldWait && !isLate) {
-            // Borrow from the pool instead. The pool may have been suspended and switched to another database so
-            // quickly that this node did not notice.
+            // Borrow from the pool instead, because the dedicated connection may point to the wrong database. The pool
+            // may have been suspended and switched to another database so quickly that this node did not notice.
             return Optional.empty();
         }
         try {
             Optional<LimitedConnection> taken = own.take(poolWouldWait && !isLate);
             Optional<SQLException> down = own.outage();
             if (taken.isEmpty() && poolWouldWait && !isLate && down.isPresent() && wantsOwn(pool)) {
-                // Fail now, because a wait in the pool's queue would continue even after the database is back.
+                // The database is down, so fail now instead of borrowing. A wait in the pool's queue would continue
+                // even after the database is back.
                 throw new SQLException(down.get().getMessage(), down.get().getSQLState(), down.get());
             }
             return taken.map(connection -> new Taken(connection, Optional.of(own)));
@@ -275,8 +277,9 @@ public final class HostConnections implements Connections, AutoCloseable {
     }
 
     /**
-     * Returns the current pool with its dedicated connection. The dedicated connection is closed, and replaced if
-     * possible, when the data source routes to another pool, replaces or suspends its pool, or is closed.
+     * Returns the current pool with its dedicated connection. If the pool has changed, closes the previous dedicated
+     * connection and replaces it if possible. The pool changes when the data source routes to another pool, replaces or
+     * suspends its pool, or is closed.
      */
     private Optional<Derived> derive() {
         Optional<HikariPool> pool = currentPool().filter(each -> !each.isSuspended());

@@ -61,7 +61,8 @@ final class OwnConnection implements AutoCloseable {
     private Optional<SQLException> limit = Optional.empty();
 
     /**
-     * When the connection was last taken, released or replaced, or when opening began while there was no connection.
+     * The time of the last change of the connection: it was taken, released or replaced. The start of a login also
+     * counts as a change if no connection was open.
      */
     private long changedNanos;
 
@@ -101,8 +102,8 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Like {@link #demand}, for a pool that has no idle connection. Also reopens a connection that was given up at the
-     * connection limit.
+     * Like {@link #demand}, but called when the pool has no idle connection. Also reopens the dedicated connection if
+     * it was closed because the database was at its connection limit.
      */
     synchronized void demandUrgently() {
         demand();
@@ -133,14 +134,15 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns true if the dedicated connection may be closed because the database is at its connection limit.
+     * Returns true if the dedicated connection may be closed to free a slot when the database is at its connection
+     * limit.
      *
      * <p>If the pool has an idle connection, this node can borrow instead. The result is then true if no work depends
-     * on this node's connection, or if some instance is known to lack a connection. The node is this cautious because
-     * any database client can take the freed slot.
+     * on this node's connection, or if the pool of some instance is known to lack a connection. Otherwise the node
+     * keeps the connection, because any database client could take the freed slot.
      *
      * <p>If the pool has no idle connection, the result is true only if the local application is waiting for its pool
-     * to grow and no lease is at stake.
+     * to grow and no lease depends on this node's connection.
      */
     private synchronized boolean mayGiveWay() {
         if (pool.hasIdleConnection()) {

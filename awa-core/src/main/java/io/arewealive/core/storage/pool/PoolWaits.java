@@ -22,14 +22,11 @@ import java.util.function.Supplier;
 final class PoolWaits {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /**
-     * The duration from which a wait counts as slow. This is slightly less than the delay that pauses leader tasks with
-     * the default profile.
-     */
+    /** The minimum duration of a slow wait. With the default profile, a slightly longer delay pauses leader tasks. */
     private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
 
     /**
-     * The duration from which a single wait causes a warning. {@link #MIN_REPEATED} slow waits within
+     * The minimum duration of a single wait that causes a warning. {@link #MIN_REPEATED} slow waits within
      * {@link #SHOWN_NANOS} also cause a warning.
      */
     private static final long LONG_NANOS = Duration.ofSeconds(5).toNanos();
@@ -126,9 +123,9 @@ final class PoolWaits {
     }
 
     /**
-     * Returns the problem for a current or recent slow wait. A single short wait, such as during a load peak of the
-     * application, is only informational. So is a finished wait for a pool that AWA cannot inspect, because a network
-     * outage may have caused it.
+     * Returns the problem for a current or recent slow wait. The problem is only informational after a single short
+     * wait, such as during a load peak of the application. It is also only informational if the wait has finished and
+     * AWA cannot inspect the pool, because a network outage may have caused the wait.
      */
     synchronized Optional<Problem> problem() {
         long now = threads.nowNanos();

@@ -37,8 +37,9 @@ record SessionState(String url, String catalog, String schema, String role, bool
     }
 
     /**
-     * Returns false if an additional connection would get a separate database, or would lock out the application's
-     * connections.
+     * Returns true if AWA may open a dedicated connection in addition to the pool's connections. Returns false if that
+     * connection would get a separate database, as with an unnamed in-memory H2 database, or would lock out the
+     * application's connections.
      */
     boolean allowsFurtherConnection() {
         return !SINGLE_CONNECTION.matcher(url).matches();

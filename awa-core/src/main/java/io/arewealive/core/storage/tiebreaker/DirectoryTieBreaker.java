@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 final class DirectoryTieBreaker implements TieBreaker {
 
     /**
-     * The number of record files that are kept. If more records than this were written while a node was offline, the
-     * node detects that from the number of the newest file.
+     * The number of record files that are kept. If a node misses more records than this while it is offline, the file
+     * that follows its last known record has been deleted. The node detects from the number of the newest file that it
+     * is behind.
      */
     private static final int MAX_RECORDS = 1_000;
 
@@ -94,8 +95,8 @@ final class DirectoryTieBreaker implements TieBreaker {
             Directories.sync(directory);
             return true;
         } catch (FileAlreadyExistsException e) {
-            // This call may have created the link itself: if the file server's response was lost, the repeated request
-            // fails because the link exists.
+            // Check whether this call created the link itself. If the file server's response was lost, the request was
+            // repeated, and the repetition failed because the link already existed.
             return Files.exists(temporary) && Files.isSameFile(temporary, target);
         } finally {
             BusyFiles.deleteIfExists(temporary);

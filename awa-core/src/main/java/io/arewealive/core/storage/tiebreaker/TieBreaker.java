@@ -35,8 +35,8 @@ public interface TieBreaker extends AutoCloseable {
     void close();
 
     /**
-     * Returns a random mark for a new tie-breaker. The mark is greater than 1, because 0 and 1 have special meanings in
-     * {@code TieBreakerPlace}.
+     * Returns a random number that identifies a new tie-breaker; see {@link Reading#mark}. The number is greater than
+     * 1, because {@code TieBreakerPlace} uses 0 for "not configured" and 1 for "unreachable".
      */
     static long newMark() {
         return UUID.randomUUID().getLeastSignificantBits() >>> 2 | 2;

@@ -76,8 +76,9 @@ public final class KnownPackages {
     }
 
     /**
-     * Warns about packages whose node list contains the previous name of a renamed node, but not its new name. This
-     * matters only while some node runs an older version; in later versions, the list follows the new name.
+     * Warns about packages whose node list contains the previous name of a renamed node, but not the new name. The
+     * warning is printed only while some node runs an older version, because later versions apply the rename to the
+     * list.
      */
     public static void warnOfRename(Shell shell, Server server, String previous, String name) {
         if (server.status().nodes().stream()
@@ -128,8 +129,8 @@ public final class KnownPackages {
         long halted = System.nanoTime();
         while (true) {
             Outcome deleted = new ServerPackages(server).change(id, PackageChange.delete(name), timeout);
-            // Retry a refused deletion. A node that has not learned of the stop yet may claim the halted package, but
-            // releases it again soon.
+            // Retry a refused deletion. A node that has not learned of the stop yet may briefly claim the halted
+            // package, and the deletion is refused until that node releases the package again.
             if (!deleted.isRefused(Refusal.INVALID)
                     || since(halted).compareTo(timeout) > 0
                     || wait.isOver(PackageState.HALTED, since(begin))) {
@@ -214,7 +215,10 @@ public final class KnownPackages {
         return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
-    /** Returns the node to which the package is bound; empty if the package is unbound or is bound to {@code node}. */
+    /**
+     * Returns the node to which an operator's move has bound the package; empty if the package is unbound or is bound
+     * to {@code node}.
+     */
     static Optional<String> boundElsewhere(Server server, String name, String node) {
         return desiredState(server, name).move().filter(bound -> !bound.equals(node));
     }

@@ -94,9 +94,11 @@ final class PackageMoveCommand extends PackageChangeCommand {
     }
 
     /**
-     * Cancels a move by restoring the package's previous binding, and its previous ban from the target node. Restoring
-     * a binding is itself a move, which may be refused. The package is therefore unbound first, so that it does not
-     * stay bound to the target in that case.
+     * Cancels a move. A move binds the package to the target node, so this method restores the previous binding. It
+     * also restores any previous ban that kept the package off the target node.
+     *
+     * <p>Restoring a binding is itself a move, which may be refused. The package is therefore unbound first, so that it
+     * does not stay bound to the target after a refusal.
      */
     private void cancel(Server server, DesiredPackageState previous, String target, Duration timeout) {
         if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {

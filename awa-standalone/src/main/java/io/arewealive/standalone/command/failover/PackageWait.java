@@ -52,8 +52,8 @@ final class PackageWait {
     }
 
     /**
-     * Returns true if the wait has timed out. If the package may stop slowly, each call that finds it halting extends
-     * the original timeout by the time elapsed so far. The extension is at most {@link SlowStop#LIMIT}.
+     * Returns true if the wait has timed out. If the package may stop slowly and is still halting, the timeout becomes
+     * the original timeout plus {@code elapsed}. This extension is at most {@link SlowStop#LIMIT}.
      */
     boolean isOver(PackageState state, Duration elapsed) {
         if (mayStopSlowly && state == PackageState.HALTING && elapsed.compareTo(SlowStop.LIMIT) < 0) {

@@ -44,9 +44,9 @@ record ServerPackages(Server server) {
     }
 
     /**
-     * Applies a change. If the server is too old to apply it, this class writes the records itself, unless the change
-     * is forced. A forced change fails in that case. It must be made with the {@code awa} command of the server's own
-     * version, which knows what that version's records mean.
+     * Applies a change. If the server is too old to apply the change, this class writes the records itself. A forced
+     * change fails instead. The user must make it with the {@code awa} command of the server's own version, because
+     * only that version knows what its records mean.
      */
     Outcome change(CommandId id, PackageChange change, Duration timeout) {
         try {

@@ -30,8 +30,8 @@ public final class ReceiversGroup extends Group {
     @Command(name = "test", description = "Send a test message from this node to a receiver, and show the result.")
     private static final class TestCommand extends ServerCommand {
         /**
-         * The minimum timeout of the test. Sending an email involves several responses, and the mail server may use up
-         * the time limit for each of them.
+         * The minimum timeout for testing a receiver. It is long because sending an email involves several responses,
+         * and the mail server may use up the time limit for each response.
          */
         private static final Duration MAX_DURATION = Duration.ofMinutes(2);
 

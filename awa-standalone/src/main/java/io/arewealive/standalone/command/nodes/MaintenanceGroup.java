@@ -122,8 +122,8 @@ public final class MaintenanceGroup extends Group {
         }
 
         /**
-         * Reports that the window is turned off. The message does not claim that the subject has left maintenance,
-         * because a node and the cluster have independent windows.
+         * Reports that the maintenance window is turned off. The message does not claim that the subject has left
+         * maintenance. A node and the cluster have independent windows, so the other window may still be active.
          */
         @Override
         String result(String subject) {

@@ -129,7 +129,7 @@ final class RunningServer {
         try {
             StartMarker.deleteAll(data);
         } catch (IOException e) {
-            // Leftover markers are harmless: they have no effect in a directory that belongs to a cluster.
+            // Leftover start markers are harmless: they have no effect in a directory that belongs to a cluster.
         }
     }
 

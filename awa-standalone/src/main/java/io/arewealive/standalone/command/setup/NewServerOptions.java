@@ -154,8 +154,8 @@ final class NewServerOptions {
     }
 
     /**
-     * Creates the given start marker, if any. First deletes the markers left by an earlier command whose server never
-     * joined.
+     * Creates the given {@link StartMarker}, if any. First deletes any markers that an earlier command left behind
+     * because its server never joined a cluster.
      */
     private static void mark(Optional<StartMarker> marker) {
         try {

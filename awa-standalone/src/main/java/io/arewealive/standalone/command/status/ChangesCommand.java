@@ -28,7 +28,9 @@ import picocli.CommandLine.Option;
 public final class ChangesCommand extends ServerCommand {
 
     private static final int BATCH = 1_000;
-    private static final String NUMBERED = "number"; // a neutral term: the command may change any kind of record
+    // Other commands call the number of a change a version, a revision or an index. Use a neutral term here, because
+    // the queried command may have changed any kind of record.
+    private static final String NUMBERED = "number";
     private static final long POLL_MILLIS = 300;
 
     @Option(names = "--since", paramLabel = "V", description = "Show only changes after version V.")

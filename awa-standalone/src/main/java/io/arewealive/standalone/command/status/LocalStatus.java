@@ -17,10 +17,7 @@ import java.util.function.Supplier;
  */
 final class LocalStatus {
 
-    /**
-     * The time allowed for connecting. It is four times as long as connecting to a healthy server takes, if that server
-     * is not busy.
-     */
+    /** The timeout for connecting. A healthy server that is not busy needs a quarter of this time. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final Duration statusTimeout;

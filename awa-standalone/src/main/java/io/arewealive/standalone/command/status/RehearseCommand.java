@@ -112,8 +112,8 @@ public final class RehearseCommand extends StatusQueryCommand {
         if (next.filter(loss.nodes()::contains).isEmpty()) {
             return next.stream().toList();
         }
-        // A package that moves together with another package has no candidates of its own, so any remaining node may
-        // take over. The other package appears in the output too.
+        // A package that moves together with another package has no candidates of its own, so list all remaining nodes.
+        // The output has a separate entry for the other package.
         boolean followsGroup = !leadership.candidates().contains(next.orElseThrow());
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE && node.role() != Role.WITNESS)

@@ -99,7 +99,7 @@ enum AvailabilityBar {
                 .add(new Element("span").text(label))
                 .add(bar)
                 .add(new Element("b").text(percent(node)));
-        if (node.unknown().toSeconds() > 0) { // the percentage excludes this time
+        if (node.unknown().toSeconds() > 0) { // the percentage excludes unobserved time
             line.add(Cards.soft("excludes " + Times.length(node.unknown()) + " unobserved"));
         }
         return line;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The most important statement about the cluster, in a few words. The tone normally corresponds to the exit code of
- * {@code awa status}.
+ * The most important statement about the cluster, in a few words. The {@link Tone} (color and symbol) normally
+ * corresponds to the exit code of {@code awa status}.
  */
 record Headline(Tone tone, String text, Optional<Instant> since) {
 

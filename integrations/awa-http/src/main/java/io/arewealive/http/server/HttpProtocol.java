@@ -93,7 +93,7 @@ final class HttpProtocol {
             message.setEntity(new ByteArrayEntity(response.body().getBytes(UTF_8), null));
         }
         if (request.getEntity() != null && request.getEntity().getContentLength() != 0) {
-            request.setEntity(null); // HttpCore would read the whole body, which no endpoint needs
+            request.setEntity(null); // drop the unneeded body, or HttpCore would read all of it
             message.setHeader("Connection", "close");
         }
         trigger.submitResponse(message);
