@@ -169,9 +169,10 @@ public final class EffectDispatcher implements Consumer<Effect> {
     /**
      * Returns a more accurate log message for an event about a gap in monitoring, or empty for any other event.
      *
-     * <p>The event's stored text claims that there was no leader since the log last recorded that nodes were monitored.
-     * That record is written only once a minute, so a cluster that was then stopped may have worked for up to a minute
-     * longer. Only the log message is corrected, because the stored text is replicated state and must not change.
+     * <p>The Raft log records once a minute that the nodes are being monitored. The event's stored text claims that the
+     * cluster has had no leader since the last such record. However, a cluster that was stopped may have worked for up
+     * to a minute after that record. Only the log message is corrected, because the stored text is replicated state and
+     * must not change.
      */
     private static Optional<String> describeMonitoringGap(Event event) {
         Optional<Instant> from = EventTimes.detail(event, "from");

@@ -26,11 +26,11 @@ final class KnownCommitIndex {
     }
 
     /**
-     * Returns the known commit index.
+     * Returns the known commit index. If this node has not yet received the index from the other nodes, waits for up to
+     * two seconds, and returns 0 if the index does not arrive.
      *
-     * <p>A node that has just started knows at best an outdated index, which would make the first attempt of a command
-     * look like a late retry. This method therefore waits for up to two seconds until the node has received the index
-     * from the other nodes, and returns 0 if it has not.
+     * <p>The wait is needed because a node that has just started knows at best an outdated index. With an outdated
+     * index, the first attempt of a command would look like a late retry.
      */
     long index() {
         try {

@@ -32,8 +32,9 @@ final class BootstrapBallot {
     }
 
     /**
-     * Counts a promise. Once a majority has promised, returns the choice to propose: the most recently accepted choice,
-     * because it may already have been chosen, or else this node's own choice.
+     * Counts a promise. Once a majority has promised, returns the choice to propose. If any of those nodes has already
+     * accepted a choice, the result is the accepted choice with the highest ballot, because that choice may already be
+     * final. Otherwise the result is {@code own}.
      */
     Optional<Choice> promised(String voter, Promise promise, Choice own) {
         if (!promise.ballot().equals(ballot) || proposed.isPresent()) {

@@ -145,8 +145,8 @@ public final class DiscoveryView {
     }
 
     /**
-     * Returns true if the database's log is more up to date than a log that ends at the given position. If the
-     * database's log has been cleared, its last position is compared.
+     * Returns true if the database's log is more up to date than a log that ends at the given position. A log that has
+     * been cleared keeps its last index and term, and is compared by those values.
      */
     public boolean isAhead(Epoch epoch, long lastIndex, long lastTerm) {
         return head().filter(head -> head.log().isAfter(epoch, lastIndex, lastTerm))

@@ -50,9 +50,9 @@ public record DuplicateRows(String key, List<DiscoveryRow> versions) {
                 return Optional.empty();
             }
             if (count(DiscoveryRow::revision) < versions.size()) {
-                // Normally delete nothing, because rows with the same revision can only be deleted together. The
-                // exception is a tie-breaker row that holds no record yet: all its duplicates may be deleted, because
-                // the row contains only a random identifier and is inserted again.
+                // Some duplicates have the same revision, and so can only be deleted together. Normally delete nothing
+                // in this case. The exception is a tie-breaker row that holds no record yet: delete all its duplicates,
+                // because the row contains only a random identifier and is inserted again.
                 boolean isBlank = key.startsWith(DiscoveryRow.TIE_BREAKER_PREFIX)
                         && versions.stream().allMatch(row -> row.revision() == 1);
                 return isBlank ? Optional.of(List.of(1L)) : Optional.empty();

@@ -13,14 +13,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Identifies a discovery table, and records where its log came from. The table stores its lineage in one row, and each
- * data directory keeps a copy of the row from the table that it last used. {@link DirectoryFit} compares the two.
- * Earlier versions ignore both.
+ * Identifies a discovery table, and records where the table's log came from. The table stores its lineage in one row.
+ * Each data directory keeps a copy of that row from the table that the directory last used. {@link DirectoryFit}
+ * compares the row with the copy. Earlier versions of AWA ignore both.
  *
- * @param mark a random number that is chosen when the table is first filled. A dump or a replica has the mark of its
- *     original
+ * @param mark a random number that identifies the table, chosen when the table is first filled. A database dump or
+ *     replica has the same mark as the original table
  * @param departures the other tables that held this log before
- * @param epochEnds for earlier epochs, the last entry that the next epoch took over
+ * @param epochEnds for each earlier epoch, the last log entry that the next epoch took over
  */
 public record Lineage(long mark, List<Departure> departures, List<LogPosition> epochEnds) {
 

@@ -248,9 +248,9 @@ public final class FailureDetector {
     }
 
     /**
-     * Handles a direct request that got no reply although this node was able to receive one. The node becomes offline
-     * if it has been silent for {@code suspect} plus {@code confirm}. The timeout extension after a delay of this node
-     * does not apply here.
+     * Handles a direct request, such as a status ping, that a peer did not answer although this node was able to
+     * receive the reply. The peer becomes offline if it has been silent for {@code suspect} plus {@code confirm}.
+     * Unlike {@link #tick}, this method does not extend that timeout after a delay of this node.
      */
     public Optional<Transition> unanswered(NodeId id, Now now) {
         long enough = timing.detection().toNanos();
@@ -268,7 +268,9 @@ public final class FailureDetector {
             excuseSilence(now, lateNanos);
         }
         long extension = extension(now.nanos());
-        List<Peer> due = new ArrayList<>(); // nearly always empty: this runs in every step
+        // Collect the peers whose timeout has expired. Use a plain loop instead of a stream, because this method runs
+        // in every step and the list is nearly always empty.
+        List<Peer> due = new ArrayList<>();
         for (Peer peer : monitoredPeers()) {
             if (isDue(peer, now, extension)) {
                 due.add(peer);

@@ -179,8 +179,8 @@ public final class NodeMachine {
         this.publisher = new SnapshotPublisher(context, statusBuilder, leaseChoice);
         this.logNotices = new LogNotices(context, quorum);
         this.writeStalls = new WriteStallDetector(context);
-        // Keep submissions before keepAlives. When the epoch changes, the pending commands must be failed first, and
-        // the lease renewals submitted again afterward.
+        // Keep submissions before keepAlives in this list. When the epoch changes, submissions must first fail the
+        // pending commands, and only then may keepAlives submit its lease renewals again.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
         parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
         parts.addAll(List.of(alertTimers, databaseUpdates, publisher, replication.logRequests()));
@@ -437,8 +437,8 @@ public final class NodeMachine {
         } else if (input instanceof Input.QueryOutcome ask) {
             context.emit(new Effect.CommandDone(ask.token(), submissions.outcomeOf(ask.commandId())));
         } else if (input instanceof Input.QueryStatus ask) {
-            // Ask the leader for the facts of distant nodes before sending the pings, so that the facts arrive before
-            // the leader's ping reply.
+            // Ask the leader for the status facts of the nodes that this node does not monitor. Do so before sending
+            // the pings, so that the facts arrive before the leader's ping reply.
             largeCluster.refreshFacts();
             statusPolling.askAll(ask.token(), ask.timeoutNanos());
         } else if (input instanceof Input.TieBreakerAnswered witnessed) {
@@ -649,8 +649,8 @@ public final class NodeMachine {
                 Severity.INFO, "joined cluster=" + context.setup().cluster() + " id=" + clusterId));
         enterCluster(clusterId);
         presence.addContacts(search.members());
-        // Send heartbeats to all known members, as if they had pinged this node. The real pings from the leader and the
-        // neighbors may have arrived before this node was admitted.
+        // Treat all known members as if they had pinged this node, so that this node sends them heartbeats. The leader
+        // and the neighbors may have sent their real pings too early, before this node was admitted.
         search.members().forEach(largeCluster::pinged);
         // Tell Raft to pull the log from the known members. Other reachable nodes may be new themselves, and have no
         // log to offer.

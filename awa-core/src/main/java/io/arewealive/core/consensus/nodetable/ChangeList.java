@@ -110,8 +110,8 @@ public final class ChangeList {
     }
 
     /**
-     * Returns up to {@code limit} changes after {@code version}, which must not be below the floor. The list is
-     * immutable, and decodes them on access.
+     * Returns up to {@code limit} changes after {@code version}. The version must not be below {@link #floor()},
+     * because earlier changes are no longer stored. The returned list is immutable, and decodes each change on access.
      */
     public List<NodeChange> since(long version, int limit) {
         if (version < floor) {

@@ -146,11 +146,11 @@ final class PullServer {
 
     /**
      * Returns how long an idle pull must have waited to be answered in this step. On an observer, the result is 0 if
-     * the observer has just learned that the leader was heard more recently than it last reported.
+     * the observer has just learned of a newer contact with the leader than the contact it last reported.
      *
-     * <p>The time of the last contact with the leader counts as more recent only if it has advanced by at least a
-     * heartbeat interval. Transit time makes the same contact appear slightly later with each hop. Without this
-     * minimum, observers that pull from each other would keep mistaking the same contact for a new one.
+     * <p>A contact counts as newer only if it is at least one heartbeat interval later. This minimum is needed because
+     * transit time makes the same contact appear slightly later with each hop. Observers that pull from each other
+     * would otherwise keep mistaking the same contact for a new one.
      */
     private long idleWait(long leaderAge) {
         if (replica.role != RaftRole.OBSERVER) {

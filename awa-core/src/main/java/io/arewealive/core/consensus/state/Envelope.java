@@ -37,11 +37,11 @@ public record Envelope(CommandId id, long timeMillis, String author, Command com
     }
 
     /**
-     * Returns an envelope in which {@link #since} is set. If it is not set yet, it is taken from the log index in the
-     * command id, or from {@code committed} if the id contains no index.
+     * Returns an envelope in which {@link #since} is set. A missing value is taken from the log index in the command
+     * id, or from {@code committed} if the id contains no index.
      *
-     * <p>Using {@code committed} is safe, because only the commands that a node submits on its own behalf have ids
-     * without an index, and those commands are never submitted twice.
+     * <p>Using {@code committed} is safe, because a command whose id has no index is never submitted twice. Only the
+     * commands that a node submits on its own behalf have such ids.
      */
     public Envelope since(long committed) {
         return since >= 0

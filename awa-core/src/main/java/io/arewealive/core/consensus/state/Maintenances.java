@@ -99,9 +99,11 @@ public final class Maintenances {
     }
 
     /**
-     * Ends the maintenance window of a node. If {@code node} is empty, ends the cluster-wide window and the node
-     * windows that are not independent, or all node windows if no cluster-wide window is active. Returns true if there
+     * Ends the maintenance window of a node, or the cluster-wide window if {@code node} is empty. Returns true if there
      * was a window.
+     *
+     * <p>Ending the cluster-wide window also ends all node windows that are not {@link #independent}. If {@code node}
+     * is empty and no cluster-wide window is active, all node windows end.
      */
     boolean end(Optional<NodeId> node, long timeMillis) {
         if (node.isPresent()) {

@@ -13,8 +13,10 @@ import java.util.Optional;
 /**
  * Stores the outcomes of the latest commands, so that a retry is not applied twice and clients can query the outcomes.
  *
- * <p>The number of stored outcomes is limited. A command whose first attempt may have been forgotten is not applied at
- * all. Part of the replicated state. Called from the loop only.
+ * <p>The number of stored outcomes is limited, so the oldest outcomes are discarded. A command is not applied if the
+ * outcome of an earlier attempt may have been discarded.
+ *
+ * <p>Part of the replicated state. Called from the loop only.
  */
 public final class RecentCommands {
 

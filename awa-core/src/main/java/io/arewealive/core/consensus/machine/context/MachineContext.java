@@ -303,8 +303,8 @@ public final class MachineContext {
      * Returns true if this node has not heard from a peer yet, but the peer is probably running. A peer is probably
      * running if it is in the network view, or if it is online according to the log.
      *
-     * <p>The log is outdated after a restart of the whole cluster. If the view contains other nodes, the log is
-     * therefore trusted only for peers that have come online since this node started.
+     * <p>If the view contains other nodes, the log counts only for peers that have come online since this node started.
+     * Older states in the log are not trusted, because they are outdated after a restart of the whole cluster.
      */
     public boolean isPresumedRunning(Peer peer) {
         if (peer.state() != NodeState.UNKNOWN) {

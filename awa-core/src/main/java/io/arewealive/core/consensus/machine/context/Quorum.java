@@ -44,9 +44,9 @@ public final class Quorum {
     }
 
     /**
-     * Returns true if the database counts toward the quorum. A database that has lost data normally does not count. It
-     * does count if it holds no log and all voters are online, because the first leader of an epoch has yet to store
-     * its log there.
+     * Returns true if the database counts toward the quorum. A database that has lost data normally does not count. As
+     * an exception, a database without a log counts while all voters are online. The database is in that state at the
+     * beginning of an epoch, until the first leader has stored its log there.
      */
     private boolean isDatabaseAvailable() {
         boolean isFirstLeader = !context.discovery().hasLog()

@@ -28,8 +28,9 @@ public final class QuorumChoice {
 
     /**
      * Returns a node that prevents the database from joining the quorum. Such a node is online, may vote, and is not
-     * configured to include the database. A node whose setting is not known yet is assumed to be configured for the
-     * current quorum rule. Returns empty if this node itself is not configured to include the database.
+     * configured to include the database. If a node's setting is not known yet, the node is assumed to agree with the
+     * quorum rule that is currently in effect. Returns empty if this node itself is not configured to include the
+     * database.
      */
     public static Optional<NodeId> objector(MachineContext context) {
         if (own(context) == QuorumSetting.INSTANCES) {

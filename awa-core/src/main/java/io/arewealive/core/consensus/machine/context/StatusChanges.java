@@ -49,8 +49,8 @@ public final class StatusChanges {
     }
 
     /**
-     * Records a status change that leaves the rows of all nodes other than the given nodes unchanged. The parts of the
-     * status outside the rows may have changed too. The collection may be empty.
+     * Records a status change that affects the rows of the given nodes, and no other node's row. The change may also
+     * affect the parts of the status outside the rows. The collection may be empty.
      */
     public void addRows(Collection<NodeId> nodes) {
         isPresent = true;

@@ -136,9 +136,13 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /**
-     * Returns true if a message must be ignored. All messages are ignored while this node writes the initial state of a
-     * new epoch, and while it stays silent because its data directory may belong to another database. At other times, a
-     * message is ignored if its sender uses another database.
+     * Returns true if a message must be ignored. That is the case if any of the following holds:
+     *
+     * <ul>
+     *   <li>This node is writing the initial state of a new epoch.
+     *   <li>This node exchanges no messages, because its data directory may belong to another database.
+     *   <li>The sender uses another database.
+     * </ul>
      */
     public boolean rejects(Input.Received in) {
         if (isForming || context.discovery().isSilent()) {
@@ -409,8 +413,8 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /**
-     * Returns the most important discovery problem: why this node is fenced, cannot use the table or does not form the
-     * cluster, or that other instances cannot join.
+     * Returns the most important discovery problem. The possible problems are that this node is fenced, that it cannot
+     * use the table, that it does not form the cluster, or that other instances cannot join.
      */
     public Optional<Problem> problem() {
         return fencing()

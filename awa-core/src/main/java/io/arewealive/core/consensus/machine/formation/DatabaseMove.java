@@ -57,8 +57,8 @@ final class DatabaseMove {
     }
 
     /**
-     * Extends the wait after a TLS handshake has failed because of different keys. The wait is longer than after a
-     * message, because handshakes are rarer.
+     * Extends the wait after a TLS handshake has failed because the peer has different keys. The extension is longer
+     * than in {@link #heardElsewhere}, because handshakes are rarer than messages.
      */
     void keysRefused(String peer) {
         waitFor(

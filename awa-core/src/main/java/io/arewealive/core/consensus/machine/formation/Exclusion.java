@@ -83,8 +83,9 @@ final class Exclusion {
     }
 
     /**
-     * Returns true if another instance is active and this process has never heard from it. An instance that is already
-     * watched still counts as active if it briefly loses its quorum, as it does after a pause.
+     * Returns true if another instance is active and this process has never received a message from it. An instance is
+     * active if its row reports a quorum, or if it owns the log in the database. An instance that this class already
+     * tracks stays active when it briefly loses its quorum, for example after a pause.
      */
     private boolean isActiveStranger(InstanceEntry entry) {
         NodeId node = entry.node();
@@ -103,8 +104,9 @@ final class Exclusion {
     }
 
     /**
-     * Returns true if this node has seen the given leader write to the table for a while, but has never received a
-     * message from it. Without a connection, this node cannot tell whether that leader has paused or crashed.
+     * Returns true if this node knows the given leader only from the discovery table: the leader has written to the
+     * table for a while, but this node has never received a message from it. Without a connection, this node cannot
+     * tell whether that leader has paused or crashed.
      */
     boolean hasOnlyWatched(NodeId leader) {
         Watched found = watched.get(leader);

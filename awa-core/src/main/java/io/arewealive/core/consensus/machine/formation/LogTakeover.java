@@ -218,8 +218,9 @@ final class LogTakeover {
     }
 
     /**
-     * Returns true if this node can adopt the log in the database. That log must be ahead and extend beyond the commit
-     * index, because a shorter log would conflict with committed entries.
+     * Returns true if this node can adopt the log in the database. The database's log must be more up to date than this
+     * node's log. It must also extend beyond this node's commit index, because a shorter log would conflict with
+     * committed entries.
      */
     private boolean canBeAdopted(LogHead head) {
         return head.holdsLog()

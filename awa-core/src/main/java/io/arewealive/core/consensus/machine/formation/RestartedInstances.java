@@ -117,8 +117,9 @@ final class RestartedInstances {
     }
 
     /**
-     * Tells the sender to retry its command, so that it does not wait for a timeout. If the sender uses the same
-     * discovery table as this node, the next read of the table shows its row.
+     * Tells the sender to retry its command, so that the sender does not have to wait for a timeout. The retry can
+     * succeed if both nodes use the same discovery table, because this node then finds the sender's row with the next
+     * read of the table.
      */
     private void requestRetry(NodeId sender, Message.Submit submit) {
         try {

@@ -67,9 +67,10 @@ public final class LeaderSilences {
         long now = context.nanos();
         long own = now - context.raft().lastReplicationNanos();
         Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
-        // The database sends no report, so determine how long ago it may have last heard from a leader. If the database
-        // alone is the quorum, assume 0, because it may have confirmed a keep-alive at any time. Under the WHEEL rule,
-        // use this node's own value, because a keep-alive then needs all voters.
+        // The database sends no report, so estimate how long ago it last heard from a leader. If the database alone is
+        // the quorum, assume 0, because the database may have confirmed a keep-alive at any time. Under the WHEEL rule,
+        // a keep-alive needs all voters, including this node. Use the time since this node last heard from a leader in
+        // that case.
         long ofDatabase = context.raft().membership().has(QuorumRule.DATABASE) ? 0 : own;
         Map<NodeId, Long> known = Map.of(context.self(), own, Membership.DATABASE, ofDatabase);
         long ofQuorum = context.raft()

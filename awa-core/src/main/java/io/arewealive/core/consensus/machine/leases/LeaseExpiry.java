@@ -101,9 +101,9 @@ public final class LeaseExpiry implements MachinePart {
     /**
      * Starts the timer of a lease, normally at the current time.
      *
-     * <p>The timer starts earlier if this node is replaying a log that it took over from the database. Before the
-     * takeover, this node has watched that log stay unchanged for a while. The timer starts at the beginning of that
-     * period, so that a new instance does not wait through the same period twice.
+     * <p>The timer is backdated if this node is replaying a log that it took over from the database. For example, if
+     * this node saw the log stay unchanged for 5 s before the takeover, the timer counts from the beginning of those 5
+     * s. Otherwise a new instance would wait through the same period twice.
      */
     private void startTimer(Term term) {
         long now = context.nanos();

@@ -21,13 +21,16 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Expires locks on time. {@link LeaseExpiry} alone would expire them late, because it adds a margin and restarts its
- * timers after each restart.
+ * Expires locks on time. {@link LeaseExpiry} alone would expire them late, because it adds a margin, and because its
+ * timers start over whenever the node restarts.
  *
- * <p>The Raft leader stores the expiry time of a lock according to the fastest wall clock, and expires the lock when
- * the slowest wall clock has passed that time. Each node also times the lock with its monotonic clock from when it
- * learns of the lock, so that a jump of all clocks does not expire it early. The expiry time is stored in an ordinary
- * key, bound to the lease of the lock, with the value {@code RENEWALS@MILLIS}.
+ * <p>The Raft leader computes the expiry time of a lock from the wall clock that is furthest ahead among the nodes, and
+ * stores that time. The leader expires the lock when the wall clock that is furthest behind has passed the stored time.
+ * Each node also times the lock with its monotonic clock, starting when the node learns of the lock. This timer
+ * prevents an early expiry if all wall clocks jump.
+ *
+ * <p>The expiry time is stored in an ordinary key that is bound to the lease of the lock. The value has the form
+ * {@code RENEWALS@MILLIS}: the lease's renewal count, and the expiry time in epoch milliseconds.
  *
  * <p>Called from the node's loop only.
  */

@@ -93,9 +93,11 @@ public final class Admission {
     }
 
     /**
-     * Returns true if messages from the given node must be ignored, because that node no longer belongs to the cluster.
-     * If this node is the leader, it also tells that node so; the leader has the most recent knowledge. Messages from a
-     * removed node are still accepted as long as that node is a voter.
+     * Returns true if messages from the sender must be ignored, because the sender no longer belongs to the cluster.
+     * Messages from a removed node are still accepted as long as that node is a voter.
+     *
+     * <p>If this node is the leader, it also tells the sender that the sender no longer belongs to the cluster. Only
+     * the leader does so, because the leader has the most recent state.
      */
     public boolean rejects(NodeId from) {
         Optional<String> refusal = context.state().table().refusal(from);

@@ -21,9 +21,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Submits the time-dependent commands of the leader: that the delay of an alert has passed, that a node has stopped
- * flapping, that a maintenance window is over, and that the nodes are being monitored. Called from the node's loop
- * only.
+ * Submits the leader's time-dependent commands. These commands record in the log that:
+ *
+ * <ul>
+ *   <li>the delay of an alert has passed;
+ *   <li>a node has stopped flapping;
+ *   <li>a maintenance window is over;
+ *   <li>the nodes are still being monitored.
+ * </ul>
+ *
+ * <p>Called from the node's loop only.
  */
 public final class AlertTimers implements MachinePart {
 
@@ -129,8 +136,9 @@ public final class AlertTimers implements MachinePart {
     }
 
     /**
-     * Updates the monitored nodes when a maintenance window starts or ends. The failure detector needs the update
-     * because it must not mark a node as offline that has left during maintenance.
+     * Tells the failure detector when a maintenance window starts or ends. Normally, a permanent node that has left
+     * becomes offline if it does not return in time. The failure detector must not apply that rule to a node in
+     * maintenance.
      */
     private void watchMaintenance() {
         Set<NodeId> now = new HashSet<>();

@@ -80,8 +80,9 @@ public final class GracefulLeave implements MachinePart {
     }
 
     /**
-     * Publishes an event if this ephemeral node has just recovered from a hang or partition, so that its stop does not
-     * look like a failed restart. Only this process knows that it was not restarted.
+     * Publishes an event if this ephemeral node is stopping shortly after it recovered from a hang or partition.
+     * Without the event, the outage and the stop would look like a crash followed by a failed restart. Only this
+     * process knows that it was not restarted.
      */
     private void reportSurvival() {
         Node self = context.setup().self();

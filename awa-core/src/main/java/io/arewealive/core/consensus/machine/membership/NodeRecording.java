@@ -156,9 +156,9 @@ final class NodeRecording {
     }
 
     /**
-     * Decides the state of a node that this leader has never heard from. The decision is needed when a leader has
-     * loaded the log from the database: the leader did not see the previous nodes stop, and may need to take over the
-     * name of one of them.
+     * Decides the state of a node that this leader has never heard from. This is needed after the leader has loaded the
+     * log from the database. The leader then has not seen the nodes in that log stop, and it may need to take over the
+     * name of one of those nodes.
      */
     private Optional<Command.FailureDecision> decideUnheard(Node node) {
         boolean isSuccessor = context.raft().membership().isOpen() && !context.isInTable();

@@ -36,8 +36,8 @@ public final class OwnRowUpdates {
     }
 
     /**
-     * Submits this node's entry if the table contains a different one. Waits until this node is synced, so that it
-     * compares with the current table.
+     * Submits this node's entry to the node table if the table contains a different entry. Waits until this node is
+     * synced with the leader, so that the comparison uses the current table.
      */
     public void tick() {
         if (pendingCommand.isPresent() && !submissions.isPending(pendingCommand.get())) {
@@ -57,8 +57,8 @@ public final class OwnRowUpdates {
             return;
         }
         nextAttemptNanos = context.nanos() + RETRY_NANOS;
-        // If this node has no row, repeat its configured request to replace a node of the same name. A recovery can
-        // bring back the row of the node that this node replaced earlier.
+        // If this node has no row and is configured to replace a node of the same name, request the replacement again.
+        // The request must be repeated because a recovery can bring back the row of the replaced node.
         boolean replaces = row.isEmpty() && context.setup().joinOptions().replace();
         CommandId id = submissions.newCommandId();
         pendingCommand = Optional.of(id);
@@ -95,8 +95,8 @@ public final class OwnRowUpdates {
                     Severity.CRITICAL, "the entry of this node in the node table was rejected: " + message)));
         }
         if (refusal.isPresent()) {
-            // Retry sooner if this node has no row, because it cannot work without one. A retry may succeed soon, when
-            // the node's predecessor is declared lost.
+            // Retry sooner if this node has no row, because it cannot work without one. A retry may succeed once the
+            // previous node with the same name is declared lost, which may happen soon.
             nextAttemptNanos = context.nanos() + (context.isInTable() ? 60 : 3) * RETRY_NANOS;
         }
         context.changes().changedNow();

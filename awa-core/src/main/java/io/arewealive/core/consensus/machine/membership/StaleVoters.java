@@ -26,16 +26,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Excludes voters that have returned with an older copy of their data directory. They have forgotten their votes and
- * acknowledgments, so they could vote twice, or elect a leader that lacks entries they acknowledged.
+ * Excludes voters that have returned with an older copy of their data directory. Such a voter has forgotten its votes
+ * and acknowledgments. It could vote twice, or elect a leader that lacks entries that the voter had acknowledged.
  *
- * <p>This node ignores a restarted voter until the voter has reported the end of its log and its incarnation history.
- * The voter's data is outdated if it had applied more entries before the restart, or if its history lacks an
- * incarnation that this node knows of. Its messages are then ignored, and it is notified.
+ * <p>This node ignores a restarted voter until the voter has reported the end of its log and its
+ * {@link IncarnationHistory}. The voter's data is outdated if the voter had applied more entries before the restart, or
+ * if its history lacks an incarnation that this node knows of. This node then keeps ignoring the voter's messages, and
+ * notifies the voter.
  *
- * <p>This node compares the report with the facts that it has received itself, and with the records that leaders have
- * written to the log, committed or not. Leaders record each startup of a voter immediately, and its progress at most
- * two seconds later. Called from the node's loop only.
+ * <p>This node knows the voter's earlier state from two sources: the status facts that this node has received itself,
+ * and the records that leaders have written to the log, committed or not. Leaders record each startup of a voter
+ * immediately, and the voter's progress at most two seconds later.
+ *
+ * <p>Called from the node's loop only.
  */
 public final class StaleVoters implements MachinePart {
 

@@ -29,27 +29,32 @@ import java.util.TreeMap;
 
 /**
  * Allows one of two voters to continue without the other, but never both at once. A tie-breaker outside the cluster
- * stores a record that says which node may do so.
+ * stores a record that says which node may do so. The record contains either a node's name or <em>both</em>.
  *
  * <ol>
- *   <li>While the record says <em>both</em>, every decision needs both disks. Whichever node remains therefore has
- *       everything that was decided.
- *   <li>A node that loses its peer claims the record by writing its own name into it, and decides alone once the
- *       tie-breaker has confirmed the write. If the peer is alive but partitioned, it finds that name in the record and
- *       decides nothing. Just before the claim, the node writes <em>both</em> once more, because a hanging tie-breaker
- *       could otherwise apply the claim much later, when the peer is back and the claiming node is lost.
+ *   <li>While the record says <em>both</em>, every decision must be on the disks of both nodes. Whichever node remains
+ *       therefore has everything that was decided.
+ *   <li>A node that loses its peer claims the record by writing its own name into the record. The node decides alone
+ *       once the tie-breaker has confirmed the write. If the peer is alive but partitioned, the peer finds that name in
+ *       the record and decides nothing.
  *   <li>When the peer is back and has nearly caught up, each decision needs both nodes again. Once the peer has
- *       everything that was decided without it, the record is set to <em>both</em>. Only the node named in the record
- *       may do that, either as the leader or as a follower of its peer.
+ *       everything that was decided in its absence, the record is set to <em>both</em>. Only the node named in the
+ *       record may do that, either as the leader or as a follower of its peer.
  * </ol>
  *
- * <p>Only a confirmed write grants the permission to decide alone. The permission is revoked by the next attempted
- * write, and when another node decides. It is not enough for a node to read its own name in the record: a write whose
- * reply was lost may still be in transit, and only another write prevents it from taking effect.
+ * <p>Just before a claim, the node writes <em>both</em> once more. Without that write, a hanging tie-breaker could
+ * apply the claim much later, when the peer is back and the claiming node is lost.
  *
- * <p>The record also contains the last known incarnation of each node, so that an older copy of a data directory cannot
- * claim it. If the record's number is lower than a number seen before, the record comes from a backup, and only the
- * node that last decided alone may claim it. Called from the node's loop only.
+ * <p>Only a confirmed write grants the permission to decide alone. The permission is revoked by the next attempted
+ * write, and when another node decides. It is not enough for a node to read its own name in the record. An earlier
+ * write whose reply was lost may still be in transit, and only a new write prevents the earlier write from taking
+ * effect.
+ *
+ * <p>The record also contains the last known incarnation of each node, so that a node with an older copy of its data
+ * directory cannot claim the record. If the record's number is lower than a number seen before, the record comes from a
+ * backup. Only the node that last decided alone may claim such a record.
+ *
+ * <p>Called from the node's loop only.
  */
 public final class TwoNodeQuorum implements MachinePart {
 
@@ -296,9 +301,9 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         boolean isMine = named.isPresent();
         if (isRecordOutdated() && decidedLast(other)) {
-            // The record is outdated, and only the other node may correct it, because that node was the last to decide.
-            // However, the other node never changes a record that names this node. If the record names this node, write
-            // the other node's name into it.
+            // The record is outdated. Only the other node may correct it, because the other node was the last to
+            // decide. However, the other node never changes a record that names this node. In that case, write the
+            // other node's name into the record, so that the other node can correct it.
             return isMine && isAvailable(other) ? Optional.of(nextRecord(other, Optional.of(other))) : Optional.empty();
         }
         boolean isDoubtful = isDoubtful(other);
@@ -310,8 +315,9 @@ public final class TwoNodeQuorum implements MachinePart {
         if (isFirst && !hasSameTieBreaker(other)) {
             return Optional.empty();
         }
-        // True if this node knows something about the record that the other node does not. The other node then cannot
-        // correct the record, even if it is the leader.
+        // True if this node knows something about the record that the other node does not: the record names this node,
+        // a write by this node is unconfirmed, or the record is outdated. The other node then cannot correct the
+        // record, even as the leader.
         boolean knowsMore = isMine || isDoubtful || isRecordOutdated();
         boolean mayEnd = !decidesAlone && isAvailable(other) && (hasEverything(other) || (follows(other) && knowsMore));
         TieBreakerRecord both = nextRecord(other, Optional.empty());

@@ -364,12 +364,15 @@ public final class NodePresence implements MachinePart {
     }
 
     /**
-     * Returns true if a node must be removed from the network view.
+     * Returns true if a node must be removed from the network view. In a small cluster, every offline node is removed.
      *
-     * <p>In a large cluster, an offline node is removed only if its process has exited or the loss has lasted for a
-     * while. A removed node can return only through a view merge, and on a busy machine the load of a merge delays
-     * further nodes. A node that has left a large cluster is removed at once, because most nodes have no connection to
-     * it and so cannot wait for that connection to close.
+     * <p>In a large cluster, an offline node is removed only if its process has exited or it has been offline for a
+     * while. While this node has a quorum, the log must also no longer show the node as online. Removals are limited
+     * because a removed node can return only through a view merge, and on a busy machine the load of a merge delays
+     * further nodes.
+     *
+     * <p>A node that has left a large cluster is removed at once. Most nodes have no connection to that node, and so
+     * cannot wait for the connection to close.
      */
     private boolean isLost(Peer peer) {
         if (!context.topology().isLargeCluster()) {

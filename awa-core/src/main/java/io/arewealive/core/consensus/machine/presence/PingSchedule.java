@@ -28,8 +28,8 @@ final class PingSchedule {
     }
 
     /**
-     * Returns true if this node's facts have changed since the last pings. They then have to be sent, because Raft
-     * messages do not contain them.
+     * Returns true if this node's {@link NodeFacts} have changed since the last pings. Pings must then be sent to
+     * spread the new facts, because Raft messages contain no facts.
      */
     boolean hasNews(NodeFacts own) {
         return last.filter(own::differsFrom).isPresent();

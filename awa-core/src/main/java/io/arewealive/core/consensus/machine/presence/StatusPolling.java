@@ -222,8 +222,8 @@ public final class StatusPolling implements MachinePart {
     }
 
     /**
-     * Pings silent members of the view, one at a time, while this node has no quorum. If this node's row has been
-     * deleted, the members of a large cluster send it nothing unless it asks.
+     * Pings silent members of the view, one at a time, while this node has no quorum. This node may have been deleted
+     * from the node table. In that case, the members of a large cluster send this node nothing unless it pings them.
      */
     private void searchView() {
         if (context.member().inCluster()

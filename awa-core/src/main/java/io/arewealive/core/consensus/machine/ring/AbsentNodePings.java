@@ -26,8 +26,8 @@ final class AbsentNodePings {
     private static final int PINGS_PER_TURN = 4;
 
     /**
-     * How long a node has to answer the pings if it is only presumed to be running. After this time, the node counts as
-     * absent when the neighbors on the ring are selected.
+     * How long a node that is only {@linkplain MachineContext#isPresumedRunning presumed to be running} has to answer
+     * the pings. After this time, the selection of the neighbors on the ring treats the node as absent.
      */
     private static final long ANSWER_NANOS = Duration.ofSeconds(3).toNanos();
 

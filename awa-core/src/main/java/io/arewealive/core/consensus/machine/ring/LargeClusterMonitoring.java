@@ -32,8 +32,9 @@ public final class LargeClusterMonitoring implements MachinePart {
     private static final long UPDATE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /**
-     * The longer selection interval that applies once monitoring has been stable for a while, so that nothing is
-     * expected to expire. The interval is longer because each selection visits all nodes.
+     * How often the monitored nodes are selected again once monitoring has been stable for a while. Nothing is expected
+     * to expire in that state, so the interval can be longer than usual. That saves work, because each selection visits
+     * all nodes.
      */
     private static final long RESTING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 

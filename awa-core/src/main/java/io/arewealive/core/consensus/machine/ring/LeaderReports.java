@@ -80,8 +80,8 @@ final class LeaderReports {
     }
 
     /**
-     * Returns true if this node no longer holds an observation that it reported, and must tell the leader. Returns
-     * false if the log now agrees with the observation, because no further report is needed then.
+     * Returns true if this node must tell the leader that an observation it reported no longer applies. Returns false
+     * if the log now agrees with the reported observation, because no further report is needed then.
      */
     private boolean isRetracted(Observation sent, List<Observation> differing) {
         return !differing.contains(sent) && context.differsFromLog(sent.node(), sent.state());

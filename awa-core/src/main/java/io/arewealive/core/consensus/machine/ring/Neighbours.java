@@ -83,8 +83,8 @@ final class Neighbours {
      */
     boolean pinged(NodeId from) {
         if (context.member().isCaughtUp() && context.liveness().peer(from).isEmpty()) {
-            // Ignore an unknown sender, but only after catching up, because until then its row may just not have
-            // arrived.
+            // Ignore a sender that is not in the node table. Do so only after this node has caught up, because until
+            // then the sender's row may just not have arrived.
             return false;
         }
         removeExpiredSubscriptions();
@@ -124,8 +124,8 @@ final class Neighbours {
     void updateSize() {
         boolean usesTable = context.isInTable() || context.topology().isViewSuspended();
         int running = usesTable ? 1 : context.topology().view().size();
-        // A leader without a row in the node table monitors all nodes: it has no neighbors, and may be waiting to take
-        // over the name of a lost node.
+        // If this node is the leader and has no row in the node table, monitor all nodes. Such a leader has no
+        // neighbors on the ring, and may be waiting to take over the name of a lost node.
         boolean needsAll = context.discovery().monitorsAllNodes() || (context.isLeader() && !context.isInTable());
         for (Peer peer : context.liveness().peers()) {
             if (peer.isExpected()
@@ -140,11 +140,11 @@ final class Neighbours {
     }
 
     /**
-     * Returns true if this node has never heard from the given node, but counts it as running because the log says that
-     * it is online.
+     * Returns true if this node has never heard from the given peer, but counts the peer as running because the log
+     * says that the peer is online.
      *
-     * <p>The log can be trusted in both modes of the leader. A leader that monitors all nodes would have recorded a
-     * loss by now. Any other leader relies on the reports of the node's neighbors.
+     * <p>The log can be trusted whether or not the leader monitors all nodes. If the leader does, it would have
+     * recorded a loss by now. If it does not, it relies on the reports of the peer's neighbors.
      */
     private boolean isCountedByLeader(Peer peer) {
         return peer.state() == NodeState.UNKNOWN
@@ -196,10 +196,11 @@ final class Neighbours {
     }
 
     /**
-     * Returns the nodes from which this node prefers to pull the log, if they must be monitored in addition to the
-     * neighbors. They are monitored only while a neighbor is silent, which may indicate a partition. Without
-     * monitoring, this node would notice only when its long poll times out, after seconds, that its log source is on
-     * the other side of the partition.
+     * Returns the nodes from which this node prefers to pull the log, but only while a neighbor is silent; otherwise an
+     * empty list. The returned nodes are monitored in addition to the neighbors.
+     *
+     * <p>A silent neighbor may indicate a partition, and this node's log source may be on the other side. Without
+     * monitoring, this node would notice that only after seconds, when its long poll times out.
      */
     private List<NodeId> upstreamsInDoubt() {
         boolean hasSilentNeighbour = lostNanos.keySet().stream()

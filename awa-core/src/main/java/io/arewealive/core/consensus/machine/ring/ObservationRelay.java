@@ -19,10 +19,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Relays observations from neighbor to neighbor while a large cluster has no quorum on this side of a partition, and so
- * makes no failure decisions. Of two observations of the same node, the one with the greater timestamp wins. A node
- * that learns that it is considered lost announces that it is online, so a bad link has no lasting effect. Called from
- * the node's loop only.
+ * Relays observations from neighbor to neighbor while this node's side of a large cluster has no quorum. The relay is
+ * needed because no failure decisions can be written to the log without a quorum.
+ *
+ * <p>Of two observations of the same node, the observation with the greater timestamp wins. If a node learns that other
+ * nodes consider it lost, it announces that it is online. A bad link therefore has no lasting effect.
+ *
+ * <p>Called from the node's loop only.
  */
 public final class ObservationRelay {
     /**

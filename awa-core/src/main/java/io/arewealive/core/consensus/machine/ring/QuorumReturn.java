@@ -18,8 +18,8 @@ final class QuorumReturn {
     private static final long REPAIR_NANOS = Duration.ofSeconds(1).toNanos();
 
     /**
-     * The maximum wait for the next node from this node's side of a partition to come back online in the log. After
-     * this time, the remaining nodes are considered unreachable.
+     * After a partition, this node waits for the log to show the nodes from its own side as online again. This is the
+     * maximum wait between two such returns. After this time, the remaining nodes are considered unreachable.
      */
     private static final long MAX_GAP_NANOS = Duration.ofSeconds(5).toNanos();
 

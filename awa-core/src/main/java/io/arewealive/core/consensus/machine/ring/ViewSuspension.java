@@ -24,8 +24,8 @@ import java.util.Optional;
  */
 final class ViewSuspension {
     /**
-     * How long the view must be needed before it is resumed. The delay is needed because a node that has just been
-     * upgraded briefly appears with its previous version.
+     * How long the view stays suspended after it is needed again. A node that has just been upgraded briefly appears
+     * with its previous version, and without this delay that would resume the view.
      */
     private static final long RESUME_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -51,8 +51,8 @@ final class ViewSuspension {
     }
 
     /**
-     * Suspends or resumes the view as needed, and passes changed node addresses to the channel. The channel also needs
-     * them after the view is resumed, until the views have merged.
+     * Suspends or resumes the view as needed, and passes changed node addresses to the channel. The addresses are still
+     * passed after the view is resumed, because the channel needs them until the views have merged.
      */
     void update() {
         TableView table = context.state().table().view();
