@@ -332,8 +332,8 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         boolean isLast = false;
         long dueNanos = now();
         while (!isLast && !isDone()) {
-            // Evaluate once more after an interrupt, because only an evaluation stops the tasks of leaderships that
-            // were just closed.
+            // After an interrupt, evaluate the rules one last time. Leaderships may just have been closed, and only an
+            // evaluation stops their tasks.
             isLast = thread.isInterrupted();
             for (Runnable fact = pendingFacts.poll(); fact != null; fact = pendingFacts.poll()) {
                 threads.reportingFailures(thread.getName(), fact).run();

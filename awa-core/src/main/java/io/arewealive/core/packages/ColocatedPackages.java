@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Determines which node would take over a package that must run together with other packages. The package's own
- * election cannot name that node, because its only candidate is the node that currently runs the group. The package
- * moves with the first package of its group, so it gets that package's next node.
+ * Determines which node would take over a colocated package, that is, a package in a group that must run on one node.
+ * The package's own election cannot name the next node, because the only candidate is the node that currently runs the
+ * group. The package moves with the first package of its group, so the first package's next node is used.
  */
 public final class ColocatedPackages {
 

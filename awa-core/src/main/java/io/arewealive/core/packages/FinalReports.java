@@ -4,8 +4,8 @@ import io.arewealive.core.base.values.BoundedMap;
 import java.util.Set;
 
 /**
- * Remembers the digests of the secrets that other nodes' stop supervisors have sent as their final report, to prove a
- * stop or to report a failed stop. Thread-safe.
+ * Remembers the final reports of other nodes' stop supervisors. A final report is a secret that either proves a stop or
+ * reports a failed stop. Only the digest of each secret is stored. Thread-safe.
  */
 final class FinalReports {
 

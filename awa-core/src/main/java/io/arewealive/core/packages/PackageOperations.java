@@ -122,8 +122,8 @@ public record PackageOperations(RecordSnapshot records, ClusterStatus status, In
                     });
             return write(name, moved);
         }
-        // Select the presences to declare stopped. Skip nodes that are online and have no problem, because these nodes
-        // report the stop themselves.
+        // Select the presence records in which to declare the package stopped. Skip the records of nodes that are
+        // online and have no problem, because these nodes report the stop themselves.
         List<Presence> cleared = view.presences()
                 .filter(each -> each.mayRun() && (each.problem().isPresent() || !isOnline(view, each.node())))
                 .toList();

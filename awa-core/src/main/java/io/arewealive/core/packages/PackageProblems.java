@@ -87,9 +87,9 @@ public final class PackageProblems {
     }
 
     /**
-     * Returns a problem for each other node that cannot run the package, according to the records. This node reports
-     * its own defect without using the records, because they contain a node's defect only while the package is stopped
-     * on that node.
+     * Returns a problem for each other node whose record says that it cannot run the package. This node is omitted,
+     * because it reports its own defect directly. The records would be an incomplete source for that: they contain a
+     * node's defect only while the package is stopped on the node.
      */
     private static Stream<Problem> unusableElsewhere(PackageView view) {
         return view.others()
@@ -259,9 +259,9 @@ public final class PackageProblems {
     }
 
     /**
-     * Returns a warning if the package's holder is lost but its lease has not expired yet. Until the lease expires, the
-     * package state still shows the holder's last report. That can take minutes with the timeouts that resource agents
-     * recommend.
+     * Returns a warning if the package's holder is lost but its lease has not expired yet. The warning is needed
+     * because the package state shows the holder's last report until the lease expires. With the timeouts that resource
+     * agents recommend, the lease can take minutes to expire.
      */
     private static Optional<Problem> awaited(PackageView view) {
         return view.presences()

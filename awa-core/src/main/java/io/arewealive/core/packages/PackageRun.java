@@ -27,8 +27,9 @@ final class PackageRun {
 
     private static final AsyncLogger LOG = AsyncLogger.of(PackageRun.class);
     /**
-     * How long this process may be unresponsive while it is stopping the package. After that time, the stop
-     * supervisor's permission to let packages run expires, and the supervisor stops the packages on its own.
+     * How long this process may be unresponsive while it is stopping the package. After this time, the stop
+     * supervisor's permission to keep packages running expires, and the supervisor stops all packages without being
+     * asked.
      */
     private static final Duration STOP_GRACE = Duration.ofSeconds(2);
 
@@ -37,8 +38,8 @@ final class PackageRun {
     private static final long POLL_MILLIS = 5;
 
     /**
-     * Caps the remaining lease time from which an address lifetime is computed. This limits how long an address can be
-     * left behind, however long the lease is.
+     * The maximum remaining lease time that counts toward the lifetime of a virtual IP address. The cap limits how long
+     * an address can be left behind on this host, even with a very long lease.
      */
     private static final Duration MAX_ADDRESS_TIME = Duration.ofMinutes(1);
 
@@ -224,8 +225,8 @@ final class PackageRun {
                             ? end()
                             : CallResult.failed("it is not stopped in time" + stopDetails(supervisor));
                 }
-                // Wait, and then retry the stop. A supervisor whose permission has expired does not respond while it
-                // stops all packages, but the supervisor that replaces it will respond.
+                // Wait, and then retry the stop. The stop supervisor's permission may have expired. That supervisor is
+                // then busy stopping all packages and does not respond, but its replacement will respond.
                 Thread.sleep(SUPERVISOR_PAUSE.toMillis());
             }
         }
@@ -336,8 +337,9 @@ final class PackageRun {
 
     /** Applies a changed control script or stop order to this run. Does not wait for the stop supervisor. */
     void update(PackageControl found, StopSupervisor.Order newOrder) {
-        // Switch to the new control only if neither the old nor the new control has resources. If a resource agent were
-        // called with changed parameters, it would stop something else and report success.
+        // Keep the old control if the old or the new control has resources. The new control may have changed a
+        // resource's parameters. With those parameters, the resource agent would stop something else and report
+        // success.
         PackageControl newControl =
                 found.resources().isEmpty() && control.resources().isEmpty() ? found : control;
         if (newControl.equals(control) && (isStopping || newOrder.equals(order))) {

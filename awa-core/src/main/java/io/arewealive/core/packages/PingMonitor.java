@@ -23,9 +23,9 @@ final class PingMonitor implements AutoCloseable {
     }
 
     /**
-     * Sends a ping if one is due, and returns the link state. After a few missed pings the state is unknown, and only
-     * after further missed pings is it down. The unknown state keeps a package from moving to a node that is also about
-     * to report a lost link.
+     * Sends a ping if one is due, and returns the link state. After a few missed pings, the state is unknown. After
+     * further missed pings, the state is down. The intermediate state keeps a package from moving to a node that is
+     * about to report a lost link too.
      */
     Link read(InetAddress address, Link ofInterfaces, long nanos) {
         if (!isCalling && (sentNanos.isEmpty() || nanos - sentNanos.getAsLong() >= INTERVAL.toNanos())) {

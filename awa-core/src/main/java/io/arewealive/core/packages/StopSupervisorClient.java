@@ -32,8 +32,9 @@ final class StopSupervisorClient {
     private final Path marks;
     private final Supplier<List<GuardEndpoint>> successors;
     /**
-     * The prefix of the marker in the environment of this server's package processes. All supervisors of this client
-     * use the same prefix, so that a replacement supervisor finds the packages that are already running.
+     * The prefix of the marker that identifies this server's package processes by their environment. Every stop
+     * supervisor that this client starts gets the same prefix, so that a replacement supervisor finds the packages that
+     * are already running.
      */
     private final String here = UUID.randomUUID().toString();
 
@@ -78,8 +79,9 @@ final class StopSupervisorClient {
                 now.notifySuccessors(successors.get());
             }
         } catch (IOException e) {
-            // Report the failure only if it is unexpected. It is expected if the supervisor's permission has expired,
-            // for example without a quorum, because the supervisor does not respond while it stops the packages.
+            // Report the failure only if it is unexpected. A failure is expected after the supervisor's permission has
+            // expired, for example without a quorum. The supervisor is then busy stopping the packages, and does not
+            // respond.
             if (runs.stream().noneMatch(PackageRun::isStopping)
                     && supervisor.isPresent()
                     && supervisor.get().keepsRunning()) {
@@ -145,8 +147,8 @@ final class StopSupervisorClient {
     }
 
     /**
-     * Returns how long the next permission lasts, which is the shortest time that any run allows; empty if the previous
-     * permission must remain in effect.
+     * Returns the duration of the stop supervisor's next permission to run packages, which is the shortest time that
+     * any run allows. Returns empty if the previous permission must remain in effect.
      */
     private Optional<Duration> allowed() {
         List<PackageRun> running = List.copyOf(runs);

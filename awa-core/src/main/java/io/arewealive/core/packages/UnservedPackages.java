@@ -18,9 +18,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the write that accompanies the alert "no node runs this package". The write publishes a package event. It also
- * stores a package report that suppresses the events for further failures. The node that writes the alerts makes this
- * write, because the package may have no available candidate that could make it.
+ * Builds the write that is made together with the alert "no node runs this package". The write does two things:
+ *
+ * <ul>
+ *   <li>It publishes the package event for the alert.
+ *   <li>It stores a {@link PackageReport} with {@code isMissed} set. This flag suppresses the events for further
+ *       failures of the package.
+ * </ul>
+ *
+ * <p>The node that writes the alerts submits this write. The package's candidates cannot be relied on to submit it,
+ * because all of them may be unavailable.
  */
 public final class UnservedPackages {
 
@@ -63,8 +70,8 @@ public final class UnservedPackages {
         List<KvWrite> all = new ArrayList<>(List.of(
                 new KvWrite.RequireRevision(LeadershipController.holderKey(leadership), 0),
                 writes.put(events.report())));
-        // Also store the ImpliedPresence, if there is one. That presence is derived from the report that this change
-        // overwrites, so it would otherwise be lost.
+        // Also store the ImpliedPresence, if there is one. An implied presence is derived from the old report, so it
+        // would be lost when this change overwrites the report.
         view.implied().map(writes::put).ifPresent(all::add);
         return Optional.of(new Change(all, events.notices()));
     }

@@ -32,8 +32,8 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
         NONE(Duration.ZERO),
         SHORT(Duration.ZERO),
         /**
-         * Like {@link #SHORT} if the subject has published its own failure event and is not flapping. Otherwise the
-         * subject may just be starting, so the hold time is two minutes longer.
+         * Like {@link #SHORT} if the subject, such as a node or a service, has published its own failure event and is
+         * not flapping. Otherwise the hold time is two minutes longer, because the subject may just be starting.
          */
         ANNOUNCED(Duration.ZERO),
         /** Longer than the election, retry or restart that usually resolves such a problem. */
@@ -196,16 +196,17 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
     }
 
     /**
-     * Returns true if a problem with this code explains the other problems with the same alert key, so that their alert
-     * should have this code.
+     * Returns true if a problem with this code is the root cause of the other problems that have the same alert key.
+     * Their shared alert should then have this code.
      */
     public static boolean isCause(ProblemCode code) {
         return code == ProblemCode.POOL_EXHAUSTED;
     }
 
     /**
-     * Returns true if a status that contains the code {@code reported} may omit a problem with the code
-     * {@code missing}, although that problem still exists.
+     * Returns true if the code {@code reported} in a status can hide a problem with the code {@code missing}. The
+     * absence of such a problem from the status then does not mean that it is resolved. For example,
+     * {@code MORE_PROBLEMS} can hide {@code SERVICE_DOWN}.
      */
     public static boolean hides(ProblemCode reported, ProblemCode missing) {
         return switch (reported) {

@@ -84,8 +84,8 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     }
 
     /**
-     * Like {@link #apply(Problem)}, for a problem that occurs on a node that its subject does not name, such as a
-     * package problem on one host.
+     * Like {@link #apply(Problem)}, but also considers the maintenance of the given node. Used for a problem that
+     * occurs on one node but has another subject, such as a package problem on one host.
      */
     public Problem apply(Problem problem, String node) {
         AlertPolicy.Mute mute = AlertPolicy.of(problem.code()).mute();
@@ -112,8 +112,8 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
      */
     public static Optional<String> startupGrace(TargetFacts facts, Instant lastHealthy, Instant now) {
         if (facts.failingSince().isPresent()) {
-            // The startup grace does not apply to a failure that began earlier and was not muted, because the alert for
-            // that failure may already be open.
+            // Grant no startup grace period to a failure that began earlier and was not muted. The alert for that
+            // failure may already be open.
             return Optional.empty();
         }
         for (HostNode node : facts.isLocal() ? facts.probers() : facts.hostNodes()) {
@@ -130,8 +130,9 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     }
 
     /**
-     * Returns the cause if the target's host is down. A host counts as down if all its nodes are down, unless the host
-     * still responds long after a node was stopped.
+     * Returns the cause if the target's host is down. A host counts as down if all its nodes are down. As an exception,
+     * the host counts as up if a node was stopped long ago and the host still responds, because then only AWA is
+     * stopped.
      */
     private static Optional<String> hostOutage(TargetFacts facts, Instant now) {
         List<HostNode> nodes = facts.hostNodes();
@@ -146,8 +147,9 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     }
 
     /**
-     * Returns the cause if all nodes that can probe the target are unavailable. A local service is down together with
-     * its node. For a remote service, only maintenance of the probing nodes excuses the unknown state.
+     * Returns the cause if all nodes that can probe the target are unavailable. For a service on the same host as its
+     * probing node, an outage of the node explains the failure. For a service on another host, the unknown state is
+     * muted only if the probing nodes are down for maintenance.
      */
     private static Optional<String> proberOutage(TargetFacts facts, Instant now) {
         for (HostNode prober : facts.probers()) {
@@ -167,9 +169,9 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     }
 
     /**
-     * Returns the cause if the node is in maintenance or down. A node that is down does not excuse a failure that began
-     * before the node went down. Otherwise that failure's alert would be resolved although the target has not
-     * recovered.
+     * Returns the cause if the node is in maintenance or down. Returns empty if the node is down, but the target's
+     * failure began before the node went down. Muting such a failure would resolve its alert although the target has
+     * not recovered.
      */
     private static Optional<String> nodeOutage(NodeStatus node, TargetFacts facts) {
         if (node.maintenance().isPresent()) {

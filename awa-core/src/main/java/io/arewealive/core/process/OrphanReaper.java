@@ -22,8 +22,8 @@ final class OrphanReaper implements AutoCloseable {
     private static final AsyncLogger LOG = AsyncLogger.of(OrphanReaper.class);
 
     /**
-     * The maximum number of lines that may have been sent to the shell without being read. Even the smallest pipe
-     * buffer holds that many lines.
+     * The maximum number of lines that have been sent to the shell but not yet read by it. Even the smallest pipe
+     * buffer holds this many lines.
      */
     private static final int MAX_UNREAD_LINES = 64;
 
@@ -95,8 +95,8 @@ final class OrphanReaper implements AutoCloseable {
     /** Sends a line to the shell. Returns false if no running shell has accepted it. */
     private boolean send(String line) throws InterruptedException {
         if (shell.filter(process -> process.toHandle().isAlive()).isEmpty()) {
-            // The shell is not alive. A failed write would not reveal that reliably, because writes still succeed while
-            // a running program holds the other end of the pipe.
+            // The shell has exited. Check this explicitly, because a write to the shell would not reliably fail. Writes
+            // still succeed while a running program holds the other end of the pipe.
             return false;
         }
         try {

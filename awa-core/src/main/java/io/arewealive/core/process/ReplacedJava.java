@@ -19,8 +19,8 @@ final class ReplacedJava {
     private ReplacedJava() {}
 
     /**
-     * Returns the reason why no program can be started, and the remedy, as a suffix for a message; empty if the Java
-     * installation is unchanged.
+     * Returns a message suffix that explains why no program can be started and how to fix that. Returns an empty string
+     * if the Java installation is unchanged.
      */
     static String explanation() {
         return explanation(Path.of(System.getProperty("java.home")), System.getProperty("java.runtime.version"));

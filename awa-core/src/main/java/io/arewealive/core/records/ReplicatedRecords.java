@@ -87,8 +87,9 @@ public final class ReplicatedRecords {
     private void read(KvView view) {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);
-        // Treat the cache as incomplete until it has reached at least the lowest revision that the history still
-        // accepts. The view may lack earlier changes that the history has already dropped.
+        // Treat the cache as incomplete until it has reached history.floor(), the lowest revision that the history
+        // still accepts. The history has dropped the changes before that revision, and the view may not contain all of
+        // them.
         long upTo = Math.max(view.totals().revision(), history.floor());
         cache.begin(entries, from, upTo);
     }

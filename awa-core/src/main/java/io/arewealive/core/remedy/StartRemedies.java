@@ -104,8 +104,8 @@ public final class StartRemedies {
     }
 
     /**
-     * Returns the note that follows the advice to copy the cluster's keys. Applications have no command for copying,
-     * but can keep the keys in their database.
+     * Returns the note that follows the advice to copy the cluster's keys. For the launcher, the note names the command
+     * that copies the keys. Applications have no such command, so their note suggests keeping the keys in the database.
      */
     public static Remedy copyKeysNote() {
         String database = " (or set awa.discovery.keys=database instead, if the other instances have that setting)";

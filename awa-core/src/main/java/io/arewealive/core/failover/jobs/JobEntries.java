@@ -117,8 +117,8 @@ public final class JobEntries {
     }
 
     /**
-     * Parses a job's records on first use. A short run on another node may replace the records before this node needs
-     * them, and the replaced version is then never parsed.
+     * Parses a job's records on first use, which avoids needless parsing. For example, a short run on another node may
+     * overwrite the records before this node needs them. The overwritten version is then never parsed.
      */
     private static final class LazyEntry implements Supplier<JobEntry> {
 

@@ -39,8 +39,9 @@ public final class JobProblems {
         records.all(JobRecords.JOBS)
                 .forEach((job, stored) ->
                         addUnusable(problems, wording, JobRecords.JOBS.key(job), job, stored.problem()));
-        // Parse a run record here only if its job entry is unreadable, to find out why. The job entries already parse
-        // the run records. Parsing all of them again would be wasteful, because each run changes one of these records.
+        // Parse a run record here only if its job entry is unreadable, to find the cause. The job entries already parse
+        // the run records. Each job run changes a run record, so parsing all run records a second time would be
+        // wasteful.
         RawRecords<ScheduledRun> runs = records.raw(JobRecords.RUNS);
         JobEntries.of(records).forEach((job, entry) -> {
             if (!entry.get().isReadable()) {

@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The record of when the cluster last recovered automatically from the loss of its quorum. Due times up to the recorded
- * time are skipped, because the lost nodes may have started those runs and the run records may be gone. If all nodes
- * had stopped cleanly, the record holds the time of the last stop instead.
+ * The record that stores when the cluster last recovered automatically from the loss of its quorum. Scheduled runs that
+ * were due up to the stored time are skipped. The lost nodes may already have started these runs, and the run records
+ * that would show this may be gone.
+ *
+ * <p>If all nodes had stopped cleanly, the stored time is the time of the last stop, not the time of the recovery.
  */
 public final class LastRecovery {
     private static final RecordType<Instant> RECORD =

@@ -13,8 +13,8 @@ public final class PacedJobs {
     private static final long NANOS_FOR_EACH_JOB = Duration.ofMillis(4).toNanos();
 
     /**
-     * The maximum age of a cached result. It is shorter than the default hold time, for which a problem must last
-     * before it raises an alert. A problem that appears in only one result therefore raises no alert.
+     * The maximum age of a cached result. It is shorter than the default alert hold time, which is how long a problem
+     * must last before it raises an alert. A problem that appears in only one cached result therefore raises no alert.
      */
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(4).toNanos();
 

@@ -42,9 +42,10 @@ final class Drivers {
     private final Set<String> driverOnly = ConcurrentHashMap.newKeySet();
 
     /**
-     * The exit proof digest for leaderships with remote drivers. Other nodes normally release a leadership as soon as
-     * they receive the secret behind its digest, which proves that the holder has exited. The secret behind this digest
-     * is never sent, because the work of a remote driver may outlive this process.
+     * The exit proof digest for leaderships with remote drivers. An exit proof is a secret that is sent when a holder
+     * has exited. Other nodes check the secret against the digest, and then release the holder's leadership
+     * immediately. The secret for this digest is never sent, because the work of a remote driver may outlive this
+     * process.
      */
     private final String unrevealedDigest = CrashNotifier.digestOf(CrashNotifier.newSecret());
 

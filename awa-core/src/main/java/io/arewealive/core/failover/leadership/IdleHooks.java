@@ -40,7 +40,7 @@ public final class IdleHooks {
         if (state.candidates().stream().allMatch(each -> each.hooks().isEmpty())) {
             return List.of();
         }
-        // Report nothing if the leader has withdrawn its candidacy, because it is about to hand over.
+        // Report nothing if the leader has withdrawn its candidacy. Such a leader is about to hand the leadership over.
         Optional<Candidate> leader = state.held()
                 .flatMap(held -> state.candidates().stream()
                         .filter(each -> each.node().equals(held.holder().node()))

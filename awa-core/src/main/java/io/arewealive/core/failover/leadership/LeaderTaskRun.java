@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs a task while this node is the leader. A loss of the leadership counts as handled only when the task has
- * finished, so a task that ignores its interruption prevents this node from leading again.
+ * Runs a task while this node is the leader. After a loss of the leadership, this listener interrupts the task and
+ * waits for it to finish. A task that ignores the interrupt therefore prevents this node from becoming the leader
+ * again.
  */
 final class LeaderTaskRun implements StoppableListener {
 

@@ -274,10 +274,11 @@ public final class LeadershipController {
     }
 
     /**
-     * Adds a listener for work that runs in another process. If this node is lost, other nodes wait until that process
-     * proves that the work has stopped, or for as long as stopping may take.
+     * Adds a listener for work that runs in another process. If this node is lost, other nodes delay their takeover.
+     * They wait until the other process proves that the work has stopped, or until the time allowed for stopping has
+     * elapsed.
      *
-     * <p>A lease that this node acquired before this call does not make other nodes wait. This node therefore first
+     * <p>A lease that this node acquired before this call does not include that delay. This node therefore first
      * releases such a lease, without notifying the listener.
      */
     void guard(
@@ -351,9 +352,9 @@ public final class LeadershipController {
     }
 
     /**
-     * Extends the stop timeout for the tasks of a closed participation. The extension is applied after the next
-     * evaluation of the rules, because only a stop in progress can be extended, and the stop may not begin before that
-     * evaluation.
+     * Extends the stop timeout for the tasks of a closed {@link Participation}. The extension is deferred until after
+     * the next evaluation of the rules. Only a stop in progress can be extended, and that evaluation may be the one
+     * that begins the stop.
      */
     void extendStop(String name, Duration time) {
         submit(() -> afterDecisions.add(() -> leaderships.extendStop(name, time)));
@@ -424,8 +425,8 @@ public final class LeadershipController {
                 part.lost(stop.token());
                 if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
-                    // Report an expired lease. For the master leadership, do so only if work on this node depends on
-                    // it, because every server is a candidate for master even without such work.
+                    // Report an expired lease. Report the master leadership only if a task or driver on this node needs
+                    // it, because every server is a candidate for master, even a server without such work.
                     if (part.hasWork() || !stop.name().equals(LeadershipStatus.MASTER)) {
                         leaderships.expiredSince(stop.name()).ifPresent(nanos -> losses.expired(stop.name(), nanos));
                     }

@@ -111,9 +111,9 @@ public final class LeadershipStates {
     }
 
     /**
-     * Infers how a holder lost its leadership from the change that replaced or deleted the holder record. A change by
-     * another node means that the holder's process has exited, because that is the only case in which a node changes
-     * another holder's record.
+     * Infers how a holder lost its leadership from the change that replaced or deleted the holder record. If another
+     * node made the change, the holder's process has exited: a node changes another node's holder record only after
+     * such an exit.
      */
     private static LeadershipEnd end(LeaderRecord holder, KvChange change) {
         if (change.value().isPresent()) {

@@ -253,9 +253,9 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Tells the controller whether a task or a driver on this node needs the leadership, and reports the names of the
-     * hooks that start work when this node leads. Elections prefer nodes with such work to nodes where a program only
-     * listens or polls.
+     * Tells the controller whether a task or a driver on this node needs the leadership. Elections prefer such a node
+     * to nodes where a program only listens or polls. Also tells the controller the names of the hooks that start work
+     * when this node becomes the leader.
      */
     private void notifyWork() {
         boolean now = listeners.keySet().stream().anyMatch(Participation::isWork);
@@ -382,8 +382,8 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Sets the given stop timeout if this leadership has a task and no stop timeout yet. Returns true if it has a task
-     * that the shutdown can wait for.
+     * Prepares the tasks for the shutdown: if this leadership has a task but no stop timeout, sets the stop timeout to
+     * the given time. Returns true if the leadership has a task that the shutdown can wait for.
      */
     synchronized boolean prepareEndOfTasks(Duration time) {
         boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();

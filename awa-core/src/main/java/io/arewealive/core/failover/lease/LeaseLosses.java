@@ -83,8 +83,8 @@ public final class LeaseLosses {
     }
 
     /**
-     * Records how late the thread that renews the leases woke up, which shows how long this process was paused. The
-     * pause is remembered for twice its length, unless a longer pause replaces it.
+     * Records how late the lease renewal thread woke up. The delay shows how long this process was paused. A recorded
+     * pause is replaced by a longer pause at once, and by a shorter pause only after twice its own length has elapsed.
      */
     public synchronized void wokeUp(long lateNanos) {
         if (lateNanos > pauseNanos || now() - pauseEndNanos > 2 * pauseNanos) {
@@ -143,8 +143,8 @@ public final class LeaseLosses {
     }
 
     /**
-     * Returns the open incident if it is time for another empty write, which tests whether the incident is over. Also
-     * samples the CPU throttling, and logs an incident that has been open for a long time.
+     * Returns the open incident if the next no-op write is due; that write tests whether the incident is over. Also
+     * samples the CPU throttling, and logs the incident if it has been open for a long time.
      */
     private synchronized Optional<Incident> takeAttempt() {
         throttling.sample(now());

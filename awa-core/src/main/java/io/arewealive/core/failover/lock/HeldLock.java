@@ -94,8 +94,9 @@ final class HeldLock implements ClusterLock {
         requireTime(atMost);
         synchronized (extension) {
             long sentNanos = nowNanos();
-            // Skip the write if the new lease would not last longer than the current one. If such a write had an
-            // unknown outcome, the shorter lease could expire while this node still relies on the current lease.
+            // Skip the write if the new lease would not outlast the current lease. Such a write would be unsafe: after
+            // an unknown outcome, this node would keep relying on the current lease, although the store may have
+            // replaced it with the shorter lease.
             if (term.covers(sentNanos, RenewedLease.Margins.ofLock(atMost)) || !beginExtension()) {
                 return isHeld();
             }

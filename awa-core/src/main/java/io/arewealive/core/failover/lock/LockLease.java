@@ -86,9 +86,9 @@ final class LockLease {
     }
 
     private void replace(LockHolder content, Duration time, Duration timeout, Consumer<Outcome> then) {
-        // The lock has a second key, which holds its expiry time. Bind that key to the new lease too, so that revoking
-        // the old lease deletes no key. The outcome of a transaction carries the revision of its last change, and that
-        // change must be the write of the lock's own key, not a deletion.
+        // The lock has a second key, which holds its expiry time. Bind the second key to the new lease too, so that
+        // revoking the old lease deletes no key. A deletion would become the last change of this transaction. The
+        // outcome carries the revision of the last change, and must carry the revision of the lock's own key.
         var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
         write(
                 List.of(new KvWrite.Grant(time), unknownEnd, set(content.withToken(token)), new KvWrite.Revoke(number)),

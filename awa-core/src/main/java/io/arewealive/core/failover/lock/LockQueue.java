@@ -91,8 +91,8 @@ final class LockQueue implements AutoCloseable {
     }
 
     /**
-     * Returns how long to wait before calling {@link #keepPlace} again. An overdue renewal yields a short delay instead
-     * of zero, because it stays overdue while there is no quorum.
+     * Returns how long to wait before calling {@link #keepPlace} again. If the renewal is overdue, returns a short
+     * delay. A delay of zero would cause a busy loop, because the renewal stays overdue while there is no quorum.
      */
     long nanosUntilRenewal() {
         long now = context.nanos().getAsLong();

@@ -36,8 +36,8 @@ final class LockReleases {
     private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /**
-     * The locks that are kept for less than the minimum lease duration, each with the time at which to close it. The
-     * map keeps its insertion order, for the same reason as {@link #waiting}.
+     * The locks that must stay locked for less than the minimum lease duration, each with the time at which to close
+     * it. The map keeps its insertion order, so that a simulation can be replayed from its seed.
      */
     private final Map<HeldLock, Long> delayed = Collections.synchronizedMap(new LinkedHashMap<>());
 
@@ -148,8 +148,8 @@ final class LockReleases {
         }
 
         /**
-         * Handles the outcome of a lease replacement. A lease is timed from when it is applied, so a replacement that
-         * was applied late would last too long, and is repeated once.
+         * Handles the outcome of a lease replacement. The store times the new lease from when it applies the write, so
+         * the lease lasts too long if the write was applied late. In that case, the replacement is repeated once.
          */
         private void replaced(Outcome outcome, long sentNanos) {
             if (outcome.isDone() && (wasLate || nowNanos() - sentNanos < MIN_LEASE_NANOS)) {

@@ -47,9 +47,9 @@ public final class LockedTask {
     /**
      * Marks the task as finished, and returns whether the lock was lost.
      *
-     * <p>If the lock was lost, the thread's interrupt status is cleared, because the caller receives an exception
-     * instead. The status is set again if the thread was also interrupted because its leadership or job run was
-     * stopped.
+     * <p>If the lock was lost, clears the thread's interrupt status, because the caller learns of the loss from an
+     * exception. The thread may also have been interrupted because its leadership or job run was stopped. In that case,
+     * the interrupt status is restored.
      */
     private synchronized boolean end() {
         hasEnded = true;

@@ -13,7 +13,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Reports the locks that {@code tryLock} did not grant because this node could not join its cluster in time. The caller
- * assumes that another instance is doing the work, so work that runs only at startup is never retried. Thread-safe.
+ * of {@code tryLock} then wrongly assumes that another instance is doing the work. If the work runs only at startup, it
+ * is never retried. Thread-safe.
  */
 public final class SkippedLocks {
     private static final int MAX_NAMES = 10;
@@ -37,8 +38,8 @@ public final class SkippedLocks {
     }
 
     /**
-     * Records the result of a {@code tryLock} call. If the call got a definite answer, the lock is no longer reported
-     * as skipped, because the call shows that the application retries the work.
+     * Records the result of a {@code tryLock} call. Any result other than {@link LockAttempt.Unavailable} removes the
+     * lock from the skipped locks, because the call shows that the application retries the work.
      */
     public synchronized void attempted(String name, LockAttempt attempt) {
         if (!(attempt instanceof LockAttempt.Unavailable)) {

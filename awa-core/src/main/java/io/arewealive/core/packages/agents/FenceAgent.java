@@ -112,8 +112,8 @@ public final class FenceAgent {
         if (execution.isDone()) {
             return Optional.empty();
         }
-        // Remove the pointer to the help text. The common agents print it last after a wrong parameter, so it would
-        // hide the actual error.
+        // Remove the "Please use '-h'" line. The common agents print this line last after a wrong parameter. Only the
+        // last line is reported, so it would hide the actual error.
         String output = (execution.out() + "\n"
                         + IGNORED.matcher(execution.err()).replaceAll("unknown parameter $1"))
                 .replaceAll("(?m)^.*Please use '-h'.*$", "");

@@ -43,8 +43,8 @@ public record FenceChain(List<FenceAgent> agents) {
     }
 
     /**
-     * Checks every device with {@link FenceAgent#check}, and returns the failures; empty if there are none. A single
-     * failure is reported, because that device may later be the only one left.
+     * Checks every device with {@link FenceAgent#check}, and returns the failures; empty if there are none. A failure
+     * is reported even if another device works, because the failed device may later be the only one left.
      */
     public Optional<String> check(NodeExec exec, BooleanSupplier isOnline) throws InterruptedException {
         List<String> failures = new ArrayList<>();

@@ -20,9 +20,9 @@ public enum ResourceAction {
     }
 
     /**
-     * Returns the resource parameter that sets this action's timeout for one resource, such as {@code op_stop_timeout}.
-     * The name of the package {@link #variable} is not reused, because some agents have a parameter of their own with
-     * that name.
+     * Returns the name of the parameter that sets this action's timeout for one resource, such as
+     * {@code op_stop_timeout}. The name differs from the package-wide {@link #variable}, because some agents already
+     * use the variable's name for a parameter of their own.
      */
     public String parameter() {
         return "op_" + word() + "_timeout";

@@ -26,8 +26,9 @@ public final class Resources {
     private static final int MAX_RESOURCES = 32;
 
     /**
-     * A timeout causes a warning if it is shorter than the agent's recommendation divided by this number. Agents
-     * recommend generous timeouts, so only a small fraction of one is certainly too short.
+     * The factor by which a timeout may fall short of the agent's recommendation without a warning. For example, a
+     * recommendation of 60 s causes a warning for timeouts below 6 s. Agents recommend generous timeouts, so only a
+     * much shorter timeout is certainly too short.
      */
     private static final int ADVICE_MARGIN = 10;
 

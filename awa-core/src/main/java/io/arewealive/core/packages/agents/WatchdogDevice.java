@@ -22,8 +22,8 @@ public record WatchdogDevice(Path path, Duration timeout) {
     private static final int CHARACTER_DEVICE = 0x2000;
 
     /**
-     * Returns the time after the last permitted write by which the host has certainly been reset. It includes two
-     * timeouts, because closing the device counts as one more write.
+     * Returns how long after the last permitted write to the device the watchdog has certainly reset the host. The
+     * result includes the watchdog timeout twice, because closing the device counts as one more write.
      */
     public Duration resetTime() {
         return timeout.multipliedBy(2).plusSeconds(1);

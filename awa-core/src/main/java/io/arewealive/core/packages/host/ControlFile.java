@@ -190,8 +190,8 @@ public record ControlFile(
 
     /**
      * Parses the properties and converts their names to lowercase. If a name occurs more than once, it is added to
-     * {@code repeated} and the last line applies, except that a name with uppercase letters never overrides the
-     * lowercase spelling.
+     * {@code repeated} and the last line applies. As an exception, a name with uppercase letters never overrides the
+     * lowercase spelling: {@code STOP} does not override {@code stop}.
      */
     private static Map<String, String> parse(Path file, String text, Set<String> repeated) throws IOException {
         Map<String, String> all = new TreeMap<>();

@@ -104,8 +104,8 @@ public final class HeldAddresses {
      * Assigns the addresses and starts renewing them, unless another host uses one of them. Returns the reason for a
      * failure; empty on success.
      *
-     * @param isPreviousSilent true if the previous node has not confirmed its stop, and may keep the addresses until
-     *     they expire. The assignment is then retried for that long
+     * @param isPreviousSilent true if the previous node has not confirmed its stop. That node may keep the addresses
+     *     until they expire, so a failed assignment is retried until they must have expired
      */
     public Optional<String> assign(boolean isPreviousSilent) throws InterruptedException {
         long until = nanos.getAsLong() + (isPreviousSilent ? EXPIRED.toNanos() : 0);
@@ -156,8 +156,8 @@ public final class HeldAddresses {
     }
 
     /**
-     * Stops the renewal, and sets a final lifetime that lasts until another node could run the package. This lets
-     * clients keep their connections while the package is stopping.
+     * Stops renewing the addresses, and gives them a final lifetime. The addresses stay until another node could run
+     * the package, so that clients keep their connections while the package is stopping.
      */
     public void end() throws InterruptedException {
         synchronized (this) {
@@ -255,8 +255,8 @@ public final class HeldAddresses {
     }
 
     /**
-     * Checks whether another host uses one of the addresses. A conflict in the first check becomes a {@link #problem},
-     * which means that the other host keeps the address. A conflict in a later check is only reported, and this host
+     * Checks whether another host uses one of the addresses. In the first check, a conflict becomes a {@link #problem},
+     * and this host leaves the address to the other host. In later checks, a conflict is only reported, and this host
      * announces the address again to bring clients back.
      */
     private void findConflict(boolean isFirst) throws InterruptedException {

@@ -21,8 +21,9 @@ final class KernelArp {
     private static final int DISCARD_PORT = 9;
 
     /**
-     * Bit masks that derive neighbor addresses from an address. There are several, because the kernel sends no request
-     * for its own address, or for an address that it has just resolved.
+     * Bit masks that flip host bits of an address to get other addresses in the same network. One mask is not enough,
+     * because the kernel sends no ARP request for one of its own addresses, or for an address that it has just
+     * resolved.
      */
     private static final int[] HOST_BITS = {0x55, 0x2a, 0x7f};
 
@@ -43,8 +44,9 @@ final class KernelArp {
     }
 
     /**
-     * Returns a few other addresses in the same network. The list is empty if the network is too small, because a
-     * datagram to any other address would leave the network.
+     * Returns a few other addresses in the same network as {@code own}. Returns an empty list if the network is too
+     * small to have such addresses. Addresses outside the network are no substitute, because a datagram to them would
+     * leave the network.
      */
     static List<InetAddress> neighbours(InetAddress own, int length) throws UnknownHostException {
         List<InetAddress> neighbours = new ArrayList<>();

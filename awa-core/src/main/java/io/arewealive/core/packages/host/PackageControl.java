@@ -57,8 +57,8 @@ public interface PackageControl {
     }
 
     /**
-     * Returns a unit that systemd is still stopping and that has no stop timeout set by an operator. Blocks briefly
-     * while it queries systemd.
+     * Returns a unit that systemd is still stopping. Units whose stop timeout an operator has set are ignored. Blocks
+     * briefly to query systemd.
      */
     default Optional<String> findStoppingUnit(NodeExec exec) throws InterruptedException {
         return Optional.empty();

@@ -100,8 +100,9 @@ public final class PackageControls {
     }
 
     /**
-     * Returns why this node may not assign a package's addresses; empty if it may. Any client may write definitions, so
-     * this node's own configuration limits the addresses that they can add to its host.
+     * Returns why this node may not assign a package's addresses; empty if it may. The addresses must be in a network
+     * that this node's own configuration allows. Any client may write package definitions, and could otherwise add any
+     * address to this host.
      */
     private Optional<String> refusal(PackageDefinition definition) {
         return definition.addresses().stream()

@@ -62,9 +62,9 @@ final class PlacedAddress {
     /** The network of another address on the interface, if that network contains this address. */
     private final Optional<IpPrefix> network;
     /**
-     * The address with the prefix length that is actually assigned. This is a host prefix if the interface has another
-     * address in the same network. Otherwise this address could become the primary address, and the kernel deletes a
-     * network's secondary addresses together with the primary address.
+     * The address as it is actually assigned. If the interface has another address in the same network, a host prefix
+     * (/32 or /128) is used. With the network's prefix, this address could become the primary address of the network.
+     * Removing it would then make the kernel delete the network's secondary addresses too.
      */
     private final IpPrefix placed;
 
@@ -124,8 +124,9 @@ final class PlacedAddress {
     }
 
     /**
-     * Throws an exception if the host already has the address and it does not expire. Such an address belongs to the
-     * host, and would be removed together with the package.
+     * Throws an exception if the host already has the address, and the address does not expire within a short wait.
+     * Such an address belongs to the host. If the package used the address, stopping the package would remove it from
+     * the host.
      */
     void requireNotOwn() throws IOException, InterruptedException {
         long until = nanos.getAsLong() + EXPIRY_TIMEOUT.toNanos();

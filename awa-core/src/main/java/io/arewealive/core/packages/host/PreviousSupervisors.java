@@ -51,8 +51,8 @@ public final class PreviousSupervisors {
     }
 
     /**
-     * Forgets the supervisors that have exited. Gives up on the remaining supervisors once they have had enough time to
-     * stop all these packages.
+     * Removes the supervisors that have exited from the tracked set. Stops waiting for the remaining supervisors once
+     * they have had enough time to stop all the given packages.
      */
     public void update(Collection<PackageDefinition> definitions) {
         pids.entrySet().removeIf(each -> !isSupervisor(each.getValue(), each.getKey()));

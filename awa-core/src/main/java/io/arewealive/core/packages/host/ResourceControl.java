@@ -140,11 +140,17 @@ record ResourceControl(
     }
 
     /**
-     * Returns a shell command that stops the resources in reverse order, and probes each resource after its stop.
+     * Returns a shell command that stops the resources in reverse order, and probes each resource after its stop. A
+     * resource counts as stopped in any of these cases:
      *
-     * <p>A resource counts as stopped if its probe says so, if its stop has succeeded and the probe does not contradict
-     * that, or if its agent is unusable and has not started the resource. If a resource is not stopped, the command
-     * fails without stopping the earlier resources, because that resource still uses them.
+     * <ul>
+     *   <li>The probe reports that the resource is stopped.
+     *   <li>The stop has succeeded, and the probe does not contradict it.
+     *   <li>The agent is unusable, and has not started the resource.
+     * </ul>
+     *
+     * <p>If a resource is not stopped, the command fails at once. The earlier resources keep running, because the
+     * running resource still uses them.
      */
     @Override
     public String stopLine(PackageToken run) {
@@ -176,9 +182,9 @@ record ResourceControl(
     }
 
     /**
-     * Returns the commands that stop a resource and set {@code code}. If the stop of a unit times out while the stop is
-     * extended, the call is repeated: the timeout has only killed {@code systemctl}, and systemd is still stopping the
-     * unit.
+     * Returns the shell commands that stop a resource and store the exit code in {@code code}. If the call to stop a
+     * systemd unit times out while the stop deadline is extended, the call is repeated. The timeout has only killed
+     * {@code systemctl}, and systemd is still stopping the unit.
      */
     private String stopCommand(int index) {
         Resource resource = resources().get(index);
@@ -204,9 +210,10 @@ record ResourceControl(
     }
 
     /**
-     * Returns the commands that set {@code millis} to the stop timeout of a resource, in milliseconds. Agents resort to
-     * force shortly before their timeout. Each resource therefore gets the remaining time minus a reserve for the
-     * resources that stop after it, but at least an equal share.
+     * Returns the shell commands that set {@code millis} to the stop timeout of a resource, in milliseconds. The
+     * resource gets the remaining time, minus a reserve for the resources that stop after it. It gets at least an equal
+     * share of the remaining time. The time is divided because an agent resorts to force only shortly before its
+     * timeout.
      */
     private String stopTime(int index) {
         long reserve = resources().stream()
@@ -379,8 +386,8 @@ record ResourceControl(
         }
 
         /**
-         * Runs a command line in a shell, which reads it from standard input. The braces prevent the shell from running
-         * a line that it has received only partly.
+         * Runs a command line in a shell. The shell reads the line from standard input. The line is wrapped in braces,
+         * so that the shell runs nothing if it receives only part of the line.
          */
         private Execution shell(String line, Duration limit, boolean stays) throws InterruptedException {
             var job = new ProgramCall(

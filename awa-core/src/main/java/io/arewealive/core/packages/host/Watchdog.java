@@ -89,8 +89,9 @@ public final class Watchdog implements AutoCloseable {
     /**
      * Deletes the deadline files of earlier runs.
      *
-     * <p>Throws an exception if the watchdog is about to reset the host because a previous process has not stopped a
-     * run. Other nodes rely on that reset, and opening the watchdog device now would prevent it.
+     * <p>Throws an exception if the watchdog is about to reset the host because a previous server process has not
+     * stopped its packages. The exception keeps this process from opening the watchdog device. Opening the device would
+     * prevent the reset, on which other nodes rely.
      */
     private void forgetPreviousRuns() throws IOException {
         try (DirectoryStream<Path> files =

@@ -18,8 +18,8 @@ public record HostGuard(boolean byAgent, Duration resetTime) {
      */
     public static HostGuard of(PackageDefinition definition, boolean hasAgents, Duration resetTime) {
         if (definition.watchdog() && definition.agentsFirst() && hasAgents) {
-            // Add the stop time to the reset time, because the lease does not include the stop time if there is a fence
-            // agent; see leaseExtension.
+            // Add the time allowed for the stop to the reset time. Normally the lease includes the stop time, but with
+            // a fence agent it does not; see leaseExtension.
             return new HostGuard(true, resetTime.plus(definition.stopAllowance()));
         }
         return definition.watchdog()
@@ -33,8 +33,8 @@ public record HostGuard(boolean byAgent, Duration resetTime) {
 
     /**
      * Returns the time that is added to the package's lease to allow for the stop. With a fence agent, only a minimal
-     * time is added. Other nodes then take over only after fencing or a stop report, so making them wait for the stop
-     * timeout too would gain nothing.
+     * time is added. In that case, other nodes take over only after they have fenced the host or received a stop
+     * report. Waiting for the stop timeout as well would gain nothing.
      */
     public Duration leaseExtension(PackageDefinition definition) {
         return byAgent ? PackageDefinition.ADDRESSES_REMOVED : definition.stopAllowance();

@@ -23,8 +23,9 @@ record ImpliedPresence(
         PackageDefinition definition, LeadershipState leadership, Collection<Presence> stored, List<NodeStatus> nodes) {
 
     /**
-     * Returns the implied presence, if any. A presence is implied if the report or the leadership shows that the
-     * package may be running on a node, but no stored presence says so.
+     * Returns the implied presence, if any. An implied presence stands in for a missing {@link Presence} record. It
+     * exists if the package report or the leadership shows that the package may be running on a node, but no stored
+     * presence says so.
      */
     Optional<Presence> find(Optional<PackageReport> report) {
         return report.filter(last -> last.mayRun() && isUnrecorded(last.token()) && !wasReleased(last))

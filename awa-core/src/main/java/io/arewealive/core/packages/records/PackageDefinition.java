@@ -123,9 +123,9 @@ public record PackageDefinition(
     }
 
     /**
-     * Returns true if a stop may outlast the stop timeout as a {@link SlowStop}. This requires a control script, and a
-     * stop timeout that is at least the default for a systemd unit. A shorter timeout is not extended, because an
-     * operator must have chosen it.
+     * Returns true if a stop may continue beyond the stop timeout as a {@link SlowStop}. The package must have a
+     * control script, and its stop timeout must be at least the default timeout for a systemd unit. A shorter timeout
+     * is not extended, because an operator must have chosen it deliberately.
      */
     public boolean mayStopSlowly() {
         return scripted && stop.compareTo(UNIT_STOP) >= 0;

@@ -111,11 +111,11 @@ public final class PackageView {
     }
 
     /**
-     * Returns the number of the current probe round. Each change by an operator starts a new round, in which all nodes
-     * must probe the package again.
+     * Returns the number of the current probe round. In each round, all nodes must probe whether the package is running
+     * on their host. Each change by an operator starts a new round.
      *
      * <p>Returns {@link #NO_ROUND} while the package is meant to be stopped or is in maintenance, because an operator
-     * may then start it manually at any time. The exception is a due {@link Resumption}, which has its own round.
+     * may then start the package manually at any time. As an exception, a due {@link Resumption} has its own round.
      */
     public long round() {
         if (resumption().filter(Resumption::isDue).isPresent()) {
@@ -243,8 +243,8 @@ public final class PackageView {
     }
 
     /**
-     * Returns a different node that now has the name of this presence's node. A fence command receives only the name,
-     * so it would hit that node.
+     * Returns the node that has taken over the name of this presence's node, if any. A fence command receives only the
+     * node name, so the command would fence the returned node by mistake.
      */
     public Optional<NodeStatus> namesake(Presence presence) {
         String node = nameOf(presence);
@@ -297,15 +297,16 @@ public final class PackageView {
     }
 
     /**
-     * Returns the presences in which the package may be running.
+     * Returns the presences of the nodes on which the package may be running.
      *
-     * <p>A presence on a lost node is normally omitted once its lease is gone. There are two exceptions:
+     * <p>A lost node's presence is normally omitted once the node's lease is gone. The presence is still included in
+     * two cases:
      *
      * <ul>
      *   <li>The package {@linkplain Presence#outlastsNode outlasts its node}, so a timeout does not prove a stop.
-     *   <li>The run has a fence or a watchdog, or the presence has a problem. Better evidence of the stop can then be
-     *       expected. This exception does not apply in the state {@code UNANSWERED}, where the node has merely failed
-     *       to answer a probe.
+     *   <li>The run has a fence or a watchdog, or the presence has a problem. Better evidence of the stop than a
+     *       timeout can then be expected. This case does not apply in the state {@code UNANSWERED}, where the node has
+     *       merely failed to answer a probe.
      * </ul>
      */
     public Stream<Presence> unconfirmed() {

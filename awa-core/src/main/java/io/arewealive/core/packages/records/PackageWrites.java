@@ -71,8 +71,9 @@ public record PackageWrites(PackageView view) {
     }
 
     /**
-     * Returns the change that marks the package's report as blocked. It is used instead of a presence if the blocking
-     * node runs an earlier version. Such a node can clear a blocked report itself, but cannot clear a stored presence.
+     * Returns the change that marks the package's report as blocked. This change replaces the write of a presence if
+     * the node that blocks the package runs an older AWA version. Such a node can clear a blocked report itself, but
+     * cannot clear a stored presence.
      */
     public Optional<Change> blockedReport(String why) {
         return view.report()

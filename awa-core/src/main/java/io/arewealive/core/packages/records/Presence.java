@@ -147,8 +147,8 @@ public record Presence(
         }
 
         /**
-         * Returns a copy for a run that is over. The copy has no {@link HostGuard}, because the guard applies only to
-         * this run, and not to a running package that a probe finds on the node later.
+         * Returns a copy for a run that is over, without the {@link HostGuard}. The guard's fence agent or watchdog
+         * covers only this run. It does not cover a running package that a later probe finds on the node.
          */
         public Run over() {
             return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "");

@@ -33,8 +33,8 @@ public final class PresenceRecords {
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
-                    // Set "frozen" for a slow stop too. Earlier versions never presume that a frozen run has stopped,
-                    // so the flag makes them wait for the slow stop.
+                    // Set "frozen" for a slow stop too, so that nodes with older AWA versions wait for the slow stop.
+                    // These nodes never presume that a frozen run has stopped.
                     .putIfSet("frozen", presence.run().isUnbounded())
                     .putIfSet(
                             "onlySlow",

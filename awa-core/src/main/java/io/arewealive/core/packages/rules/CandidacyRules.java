@@ -90,12 +90,12 @@ public final class CandidacyRules {
     }
 
     /**
-     * Returns true if an operator has moved the package to this node while this node is pausing after a failure of the
-     * package.
+     * Returns true if an operator has moved the package to this node during the backoff pause that follows a failure of
+     * the package on this node.
      *
      * <p>This node must then not become a candidate until the pause is over. Otherwise the holder would stop the
-     * package to hand it over, although this node cannot claim it yet. The move would be lost, because the holder
-     * attempts each move only once.
+     * package to hand it over, although this node cannot claim the package yet. The operator's move would be lost,
+     * because the holder attempts each move only once.
      */
     private boolean isMovedHereTooSoon(PackageStep step) {
         return failure.filter(last -> !step.hasElapsed(last.nanos(), PackageRules.FAILURE_PAUSE)
@@ -115,9 +115,9 @@ public final class CandidacyRules {
     /**
      * Returns true if this node may join the election now.
      *
-     * <p>Joining releases the lease of this node's previous process. The records must therefore first show that the
-     * package is stopped on this node, or that it was deliberately left running here ({@code KEPT}). In addition, this
-     * node waits a short time for a preferred node to join first.
+     * <p>Joining releases any lease that this node's previous process still holds. Before this node joins, the records
+     * must therefore show that the package is stopped here, or that it was deliberately left running here
+     * ({@code KEPT}). This node also waits a short time, so that a preferred node can join first.
      */
     private boolean mayEnter(PackageStep step) {
         if (step.isKeptHere()) {
@@ -173,9 +173,9 @@ public final class CandidacyRules {
     }
 
     /**
-     * Records that the run has failed on this node, which ends the {@link MaintenanceMove}. The package now leaves this
-     * node because of the failure, not because of the node's maintenance, so the package must not return during the
-     * maintenance.
+     * Records that the run has failed on this node, and ends the {@link MaintenanceMove}. That move lets a package
+     * return to a node in maintenance, but only if the package left because of the maintenance. This package now leaves
+     * because of the failure, so it must not return during the maintenance.
      */
     void runFailed() {
         maintenanceMove.end();

@@ -101,8 +101,8 @@ final class FenceRules {
 
     /**
      * Returns true if another package is responsible for fencing the host. One call of the fence agent covers all
-     * packages of a lost host. Of the packages that another node can take over, the first one by name is responsible
-     * for that call.
+     * packages of a lost host, so only one package makes the call. The responsible package is the first by name among
+     * the packages that another node can take over.
      */
     private static boolean isLeftToOtherPackage(PackageStep step, Presence presence) {
         return step.usesAgent(presence)
@@ -118,8 +118,9 @@ final class FenceRules {
     }
 
     /**
-     * Proposes a conditional write that confirms that the presence is still current; fencing starts once the write
-     * succeeds. This is necessary because this node may not have received a stop report yet.
+     * Proposes a conditional write that succeeds only if the presence record is unchanged. Fencing starts once the
+     * write succeeds. The check is needed because the record may already contain a stop report that has not reached
+     * this node yet.
      */
     Proposal proposeFence(PackageStep step, Presence presence) {
         boolean byAgent = step.usesAgent(presence);
@@ -215,8 +216,9 @@ final class FenceRules {
     }
 
     /**
-     * Returns the next change that records a successful fence. The other packages' presences are written first, one at
-     * a time, because the write for this package completes the fence.
+     * Returns the next change that records a successful fence. The fence also covers other packages on the fenced host.
+     * Their presences are written first, one for each change. This package's presence is written last, because that
+     * write completes the fence.
      */
     private static Change succeeded(PackageStep step, Target done) {
         Presence presence = done.presence();

@@ -38,9 +38,9 @@ final class KillDeadline {
     }
 
     /**
-     * Returns true if this node's stored presence prevents other nodes from taking over after a timeout. A presence in
-     * the state {@code KEPT} does not count, because it may be outdated. This node's write that records the adoption of
-     * the package may have been applied already, without this node knowing.
+     * Returns true if this node's stored presence prevents other nodes from taking over after a timeout. The state
+     * {@code KEPT} does not count, because it may be outdated. This node replaces {@code KEPT} when it adopts the
+     * running package, and that write may already have been applied without this node knowing.
      */
     private static boolean isTakeoverBlocked(PackageStep step, Presence.Run run) {
         Presence own = step.view().own().orElse(null);

@@ -77,8 +77,8 @@ public interface LocalNode {
     boolean hasExpiredSupervisor();
 
     /**
-     * Returns true if the incarnation was started from this node's data directory. After a restore, the same node id
-     * has also been used by other directories.
+     * Returns true if the incarnation was started from this node's data directory. The node id alone does not tell,
+     * because after a restore, other data directories have used the same node id.
      */
     boolean isOwnIncarnation(long incarnation);
 

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 
 /**
  * Tracks a package that moves away because this node is in maintenance. If the package fails on the other nodes, it may
- * return to this node, but only while that move is in progress. After the move, the operator starts working on the
- * host. Not thread-safe.
+ * return to this node, but only while the move is in progress. A later return is not allowed, because the operator
+ * starts working on the host after the move. Not thread-safe.
  */
 final class MaintenanceMove {
     /** When the package last ran on this node during the node's maintenance; empty if the move is over. */

@@ -80,8 +80,8 @@ public sealed interface PackageDecision {
             boolean adopts)
             implements Call {
         /**
-         * The highest attempt number. A run number combines the fencing token with the attempt number. One more attempt
-         * would get the same run number as the first attempt of the next token.
+         * The highest attempt number. A run number is the fencing token times 1000, plus the attempt number. Attempt
+         * 1000 would therefore get the same run number as the first attempt of the next token.
          */
         public static final int LAST_ATTEMPT = 999;
     }

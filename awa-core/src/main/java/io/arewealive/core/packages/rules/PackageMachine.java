@@ -112,8 +112,9 @@ public final class PackageMachine {
     }
 
     /**
-     * Proposes to update the node names in the package's records after a rename. As long as there is a holder that is
-     * not lost, only the holder writes, because nodes learn of a rename at different times.
+     * Proposes to update the node names in the package's records after a node is renamed. If the package has a holder
+     * that is not lost, only the holder writes. Nodes learn of a rename at different times, so several writers could
+     * disagree.
      */
     private static Optional<Proposal> followRenames(PackageStep step) {
         PackageView view = step.view();

@@ -72,8 +72,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     Optional<LeadershipOptions> options(String name, boolean mayReturn, Predicate<String> isObeyed) {
         PackageView view = packages.view(name);
         Optional<NodeId> keeper = view.kept().map(Presence::node).filter(node -> !view.isLost(node));
-        // If a node has left the package running, only that node is a candidate. That node needs the lease to adopt the
-        // package, even if it then only stops the package.
+        // If a node has left the package running during its server restart, only that node is a candidate. The node
+        // needs the lease to adopt the package, even if it only adopts the package to stop it.
         if (keeper.isPresent()) {
             return keeper.filter(packages.status().viewerId()::equals).map(any -> options(MOVED_PRIORITY));
         }
@@ -112,9 +112,10 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns true if the package can be restarted on this node during the package's maintenance. Among other
-     * conditions, all other nodes must be available to probe the package. The record of an absent node does not prove
-     * that the package is stopped there, because an operator may start a package manually during its maintenance.
+     * Returns true if this node can restart the package while the package is in maintenance. Among other conditions,
+     * all other nodes must be available to probe the package. An unavailable node's record does not prove that the
+     * package is stopped on that node, because an operator may have started the package there manually during the
+     * maintenance.
      */
     boolean canResume(String name) {
         PackageView view = packages.view(name);
@@ -230,8 +231,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         List<String> group = group(name);
         String chooses = group.get(0);
         if (!chooses.equals(name)) {
-            // This package follows the first package of its group. If it is already running here, it stays until the
-            // first package has a holder on another node.
+            // This package runs where the first package of its group runs. If this package is already running here, it
+            // stays until another node holds the first package.
             return (isHere(chooses) || (isHere(name) && packages.holder(chooses).isEmpty())) && isFree(name);
         }
         return group.stream()
@@ -246,8 +247,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns true if no {@code apart} constraint keeps the package off this node. If both packages are already here,
-     * the one that is earlier in the start order may stay.
+     * Returns true if no {@code apart} constraint keeps the package off this node. If two packages that must run apart
+     * are both here already, the package that comes first in the start order may stay.
      */
     private boolean isFree(String name) {
         return relations.apart(name).stream()
@@ -289,8 +290,9 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns the candidates with better network links than this node. For each package of the group whose link is down
-     * on this node, such a candidate must have reported that its own link is up.
+     * Returns the candidates with better network links than this node. Only the packages of the group whose link is
+     * down on this node are considered. A candidate is better if it has reported a working link for every one of these
+     * packages.
      */
     private List<String> nodesWithBetterLink(String name) {
         List<String> cutOff = group(name).stream()

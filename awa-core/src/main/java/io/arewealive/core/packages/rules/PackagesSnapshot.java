@@ -116,9 +116,9 @@ public record PackagesSnapshot(
      */
     boolean hasReported(PackageView view, NodeId node) {
         long known = incarnationOf(node);
-        // If this node does not monitor the other node directly, also accept a report from a newer incarnation than the
-        // known one. In a large cluster, a restarted node's record can arrive long before this node learns of the new
-        // incarnation.
+        // Normally the report must come from the node's known incarnation. If this node does not monitor the other node
+        // directly, accept a newer incarnation too. In a large cluster, a restarted node's record can arrive long
+        // before this node learns of the new incarnation.
         boolean isDistant = view.row(node).flatMap(NodeStatus::reportedBy).isPresent();
         return view.presence(node)
                 .filter(each -> each.state() == Presence.State.OVERRULED
@@ -198,8 +198,9 @@ public record PackagesSnapshot(
     }
 
     /**
-     * Returns true if the package has failed on another node. A closing node then stops waiting for the handover. It
-     * may be the only node that can run the package, so further attempts on other nodes must not delay its restart.
+     * Returns true if the package has failed on another node. If so, this node stops waiting for the handover when it
+     * closes. This node may be the only node that can run the package, so further attempts on other nodes must not
+     * delay this node's restart.
      */
     private boolean hasFailedElsewhere(PackageView view) {
         return view.lastFailure().isPresent()

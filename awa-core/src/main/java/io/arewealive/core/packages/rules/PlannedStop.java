@@ -9,9 +9,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Decides how long the stop of a healthy package waits for systemd. As long as the lease is renewed, each step restarts
- * the stop timeout. For example, with a timeout of 100 s, a host that is partitioned after 200 s gives up after about
- * 300 s, as if its stop had begun with the partition.
+ * Decides how long the stop of a healthy package waits for systemd. As long as the lease is renewed, the stop timeout
+ * restarts at each evaluation of the rules.
+ *
+ * <p>For example, assume that the timeout is 100 s, and that the host is partitioned 200 s into the stop. The host
+ * gives up about 300 s into the stop, as if the stop had begun with the partition.
  *
  * @param sinceNanos when the stop began, by the monotonic clock
  * @param since when the stop began, in cluster time

@@ -26,9 +26,9 @@ final class PresenceRules {
     }
 
     /**
-     * Remembers whether the package was still running here when other nodes may already have presumed it stopped. Such
-     * a late stop must be remembered because a node without a quorum cannot report it right away. Called before the
-     * results of calls are applied.
+     * Tracks whether the stop on this node is late. A stop is late if the package was still running here when other
+     * nodes may already have presumed it stopped. The result is stored in a field, because a node without a quorum
+     * cannot report a late stop right away. Called before the results of calls are applied.
      */
     void observe(PackageStep step) {
         State stored = stored(step).state();
@@ -51,8 +51,8 @@ final class PresenceRules {
         Presence stored = stored(step);
         long incarnation = stored.host().incarnation();
         if (stored.mayRun() && incarnation != 0 && !step.local().isOwnIncarnation(incarnation)) {
-            // This node has taken over the node id after a restore, and cannot report for the machine that had the id.
-            // Move that machine's presence to a synthetic id.
+            // After a restore, this node has taken over the node id of another machine. This node cannot report whether
+            // the package is running on that machine, so move the machine's presence to a synthetic id.
             return Optional.of(new Proposal(new Change(
                     step.writes().put(stored.detached()), step.writes().delete(stored.node()))));
         }
@@ -124,8 +124,8 @@ final class PresenceRules {
 
     private Presence ofProbe(PackageStep step, Presence stored) {
         boolean hadRun = stored.mayRun() && stored.state() != State.UNANSWERED;
-        // Keep the guard of an earlier run only if it does not use the watchdog. The watchdog is no longer armed after
-        // the host has been reset.
+        // Keep the earlier run's HostGuard only if the guard does not use the watchdog. The watchdog is no longer armed
+        // after the host has been reset.
         Presence.Run found = hadRun && !stored.run().guard().byWatchdog()
                 ? stored.run().unsupervised()
                 : stored.run().over();

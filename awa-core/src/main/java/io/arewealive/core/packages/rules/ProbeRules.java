@@ -24,8 +24,8 @@ final class ProbeRules {
         /** This node has no control for the package, or the status command cannot be run. */
         UNABLE,
         /**
-         * The status command fails while a package that this package depends on is not running here. This package then
-         * cannot be running here either.
+         * The status command fails, and a package that this package depends on is not running on this node. Without
+         * that dependency, this package cannot be running here either.
          */
         WITHOUT_BASE,
         STOPPED,
@@ -89,9 +89,9 @@ final class ProbeRules {
                         .own()
                         .filter(own -> own.state() == Presence.State.STOPPED)
                         .isPresent();
-        // Do not probe while this node is closing and its own stop has not been recorded yet, because a probe would
-        // delay that record. Apart from that, a closing node keeps probing. It may stay up for another package while
-        // other nodes wait for its probes.
+        // Do not probe while this node is closing and the stop of its own run has not been recorded yet, because a
+        // probe would delay the write. Otherwise keep probing while closing: this node may stay up for another package,
+        // and other nodes may be waiting for its probes.
         boolean awaitsRecord = step.local().isClosing()
                 && step.view()
                         .own()
@@ -134,8 +134,9 @@ final class ProbeRules {
     }
 
     /**
-     * Returns true if this node is a standby that should periodically search for a stray run. A software update may
-     * start the program on a standby, or remove it. Nothing waits for the search, and its result only triggers a probe.
+     * Returns true if this node is a standby that should periodically search for a stray run, that is, a run that AWA
+     * has not started. The search is needed because a software update may start or remove the package's program on a
+     * standby. Nothing waits for the search, and its result only triggers a probe.
      */
     private boolean maySearch(PackageStep step) {
         return step.placement().runs(step.view().name())
@@ -258,8 +259,9 @@ final class ProbeRules {
     }
 
     /**
-     * Records that a run has stopped. The end of this node's maintenance normally requires a new probe. If the
-     * maintenance ended during the run, no probe is needed, because the stop has verified the package's state.
+     * Records that a run has stopped. Normally, this node must probe the package again when its maintenance ends. If
+     * the maintenance ended during the run, that probe is skipped, because the stop has just verified the package's
+     * state.
      */
     void runEnded(long inRound) {
         wasNodeInMaintenance = false;

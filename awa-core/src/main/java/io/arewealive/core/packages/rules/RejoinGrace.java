@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Delays the fencing of nodes that are still absent when the quorum returns, so that they have time to report. For
- * example, the ports of a restarted switch come up seconds apart. A holder behind the last port has long since stopped
- * its package, and only needs to reconnect to report that.
+ * Delays the fencing of nodes that are still offline when the quorum returns, so that they have time to report their
+ * stops. For example, the ports of a restarted switch come up seconds apart. A holder on the last port has long since
+ * stopped its package, and only needs to reconnect to report the stop.
  *
- * <p>A mere Raft election grants no grace period, because the lost holder may have been the Raft leader. Not
- * thread-safe.
+ * <p>There is no grace period if the quorum was missing only for a Raft election. The loss of the holder may itself
+ * have caused that election, because the holder may have been the Raft leader. Not thread-safe.
  */
 final class RejoinGrace {
     private static final Duration GRACE = Duration.ofSeconds(10);

@@ -9,9 +9,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Maintains the {@link Resumption} of a package in maintenance. A closing server writes the record only after a
- * successful check, because it must not restart a package that an operator has stopped manually. The server's next
- * process marks the record as due, and deletes it after one start attempt. Not thread-safe.
+ * Maintains the {@link Resumption} record, with which a server restarts a package in maintenance after the server's own
+ * restart. A closing server first checks the package, and writes the record only if the check succeeds. Otherwise the
+ * server could restart a package that an operator has stopped manually. The server's next process marks the record as
+ * due, and deletes the record after one start attempt. Not thread-safe.
  */
 final class ResumptionRules {
     /** How long the check and the write may delay the stop. */
@@ -19,8 +20,8 @@ final class ResumptionRules {
 
     /**
      * The time that a resumption allows for the election, in addition to the status timeout. If the package has not
-     * started by then, the resumption is abandoned. The probe results are too old by that time, and nodes with an
-     * earlier version never probe for a resumption.
+     * started by then, the resumption is abandoned, for two reasons. The probe results are too old by then. Also, a
+     * node with an older AWA version never probes for a resumption, so the wait might never end.
      */
     private static final Duration START_MARGIN = Duration.ofSeconds(15);
 

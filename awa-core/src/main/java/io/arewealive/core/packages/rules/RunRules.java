@@ -118,8 +118,9 @@ final class RunRules {
     }
 
     /**
-     * Leaves the package running if the server is closing and the package should keep running. The run is detached only
-     * after the stored presence says that it is kept. Returns true while the stop must be held back.
+     * Leaves the package running if the server is closing and the package should keep running. This node first stores
+     * the state {@code KEPT} in its presence record, and only then detaches from the run. Returns true while the caller
+     * must not stop the package.
      */
     boolean keep(PackageStep step) {
         boolean isUp = isRunning() || (isKept && phase == Phase.STARTING);
@@ -127,9 +128,10 @@ final class RunRules {
             return phase == Phase.DETACHING;
         }
         keepNanos = OptionalLong.of(keepNanos.orElse(step.nanos()));
-        // Mark the run as kept only after the stored presence says STARTED. The presence may still say KEPT from before
-        // this process adopted the package. That state does not count, because the write that replaces it may be in
-        // flight.
+        // Setting isKept makes this node write KEPT to its presence record. Set it only after the record says STARTED.
+        // If this process has just adopted the package, the record may still say KEPT from the previous process, while
+        // this process's write of STARTED is in flight. If isKept were set at once, the check below would accept the
+        // old KEPT and detach too early.
         isKept |= isRecorded(step);
         if (isKept && isRunning() && isRecorded(step)) {
             phase = Phase.DETACHING;
@@ -186,9 +188,9 @@ final class RunRules {
     }
 
     /**
-     * Begins to announce a run in this node's presence. Unless the run adopts a running package, does nothing until the
-     * stored presence says that the package is stopped. Otherwise a delayed write that records an earlier stop could be
-     * applied after the announcement.
+     * Begins to announce a new run in this node's presence record. Does nothing until the record says that the package
+     * is stopped here. Otherwise a delayed write that records the previous stop could overwrite the announcement. This
+     * condition does not apply to a run that adopts a running package.
      */
     private void announce(PackageStep step, Lease lease) {
         isKept = awaitsAdoption(step);
@@ -287,9 +289,9 @@ final class RunRules {
     }
 
     /**
-     * Returns an impaired result if the network link is down, and otherwise the check's own result. The result is
-     * replaced only once the stored presence reports the lost link, so that the status can distinguish a lost link from
-     * a package failure. It is not replaced while the package is in maintenance.
+     * Replaces the check's result with an impaired result if the network link is down. The replacement waits until the
+     * stored presence reports the lost link, so that the status can distinguish a lost link from a package failure. The
+     * result is never replaced while the package is in maintenance.
      */
     private static CallResult withLink(PackageStep step, CallResult check) {
         return step.local().facts().link() == HostFacts.Link.DOWN
@@ -353,7 +355,8 @@ final class RunRules {
         } else if (result.kind() == CallResult.Kind.SUPERSEDED) {
             stop(step, Optional.empty());
         } else if (result.kind() == CallResult.Kind.FAILED) {
-            // Do not count a failure if the lease has expired, because the stop supervisor then stops the package.
+            // If the lease has expired, do not count the result as a package failure. The stop supervisor stops the
+            // package when the lease expires, which makes the call fail.
             stop(step, lease(step).filter(lease -> !lease.left().isZero()).flatMap(any -> result.problem()));
         } else if (phase == Phase.STARTING) {
             phase = Phase.RUNNING;

@@ -49,9 +49,9 @@ public final class SharedUnits {
     }
 
     /**
-     * Orders packages by their claim to a shared unit: running here, running elsewhere, most recently started, and then
-     * oldest definition. A recent start outranks an older definition, so that a package keeps its unit while it moves
-     * or is redefined.
+     * Orders packages by their right to a shared unit. The criteria are, in this order: running on this node, running
+     * on another node, most recently started, and oldest definition. A recent start outranks an older definition, so
+     * that a package keeps its unit while the package moves or is redefined.
      */
     private static Comparator<PackageView> byRight() {
         return Comparator.comparing((PackageView view) ->

@@ -24,9 +24,11 @@ final class StatusScope {
     private OptionalLong stoppedNanos = OptionalLong.empty();
 
     /**
-     * Concludes that the command is local if it has reported "stopped" while the package runs on another node. A
-     * command that sees the holder's run also reports "stopped" when that run has just crashed. The answer therefore
-     * counts only after the holder has had time to check its run, and has reported no change.
+     * Concludes that the status command checks only this host if it has reported "stopped" while the package was
+     * running on another node.
+     *
+     * <p>The conclusion is delayed until the holder has had time to check its own run, and has reported no change. The
+     * holder's run may just have crashed, and then even a command that sees the holder's run reports "stopped".
      */
     void observe(PackageStep step, boolean runsElsewhere) {
         PackageView view = step.view();

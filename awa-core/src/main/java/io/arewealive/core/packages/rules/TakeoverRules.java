@@ -119,8 +119,9 @@ final class TakeoverRules {
     }
 
     /**
-     * Stores a report that this node has received from another node's stop supervisor. Every node does this, because
-     * the other nodes may have missed the report. A failed stop is stored even after the takeover.
+     * Stores a report that this node has received from another node's stop supervisor. Every node that receives a
+     * report stores it, because the other nodes may have missed the report. A report of a failed stop is stored even if
+     * another node has already taken the package over.
      */
     private static Optional<Proposal> reportedBySupervisor(PackageStep step, Presence presence) {
         if (presence.mayRun() && step.local().hasReceived(presence.run().stoppedDigest())) {
@@ -232,8 +233,9 @@ final class TakeoverRules {
         if (presence.outlastsNode()) {
             return block(step, presence, delay, PackageSection.UNKNOWN_ON_LOST_NODE);
         }
-        // A new node with the lost node's name and address may have found the package stopped. Trust that probe only if
-        // the package has no real fence, because the address may now belong to a different machine.
+        // A new node with the lost node's name and address may have probed the package and found it stopped. The
+        // address may now belong to a different machine, so the probe is weak evidence. Trust it only if the package
+        // has no real fence; see PackageStep.hasRealFence.
         if (presence.failedFences() == 0 && !step.hasRealFence(presence) && isStoppedAtSameAddress(step, presence)) {
             return write(step, presence.in(State.STOPPED));
         }
@@ -254,10 +256,10 @@ final class TakeoverRules {
     /**
      * Proposes to record the package as presumably stopped.
      *
-     * <p>The presence has digests that identify the reports of its stop supervisor. If a failed stop is already
-     * recorded, these digests are removed, so that the same failure report does not count again after the watchdog has
-     * reset the host. Otherwise the digests are kept, because a failure report that arrives later shows that the host
-     * was not reset.
+     * <p>The presence has digests that identify the reports of the node's stop supervisor. These digests are normally
+     * kept, because a failure report that arrives later shows that the watchdog has not reset the host. If a failed
+     * stop is already recorded, the digests are removed. Otherwise the same failure report would count again after the
+     * watchdog has reset the host.
      */
     private static Proposal presume(PackageStep step, Presence silent) {
         Presence.Run run = silent.state() == State.STOP_FAILED ? silent.run().unsupervised() : silent.run();

@@ -112,8 +112,8 @@ public final class ProgramText {
     }
 
     /**
-     * Returns the shell commands that decode an escaped value. A temporary trailing dot keeps the shell from removing
-     * line breaks at the end.
+     * Returns the shell commands that decode an escaped value. The commands append a dot to the value and remove the
+     * dot afterwards, because command substitution would otherwise strip trailing line breaks.
      */
     private static String decoding(String from, String to) {
         return to + "=$(printf %b. \"${" + from + "}\") || exit 126; " + to + "=${" + to + "%.}; ";

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Records an unknown outcome for runs whose process has exited or whose lease has expired. This node does so even for
- * jobs that it has not registered.
+ * Records the outcome "unknown" for runs whose process has exited or whose lease has expired. This node records the
+ * outcome even for jobs that it has not registered.
  *
- * <p>After a process exit, the write that records the outcome also releases the run's lease, so that the next run need
- * not wait for the lease to expire. Nodes with older AWA versions need the recorded outcome too. Without it, they would
- * wait for the run to finish for as long as the run's node is online.
+ * <p>After a process exit, the same write also releases the run's lease, so that the next run need not wait for the
+ * lease to expire.
+ *
+ * <p>Nodes with older AWA versions depend on the recorded outcome too. Without an outcome, they would keep waiting for
+ * the run as long as the node that started the run is online.
  */
 final class AbandonedRuns {
 

@@ -74,8 +74,8 @@ final class Agenda {
         if (written.size() >= BURST) {
             burstNanos = OptionalLong.of(nowNanos);
         }
-        // Treat changes that follow shortly after a burst as part of that burst. With a limit on concurrent runs, most
-        // changes of a burst arrive in small portions.
+        // Count the record changes that follow shortly after a burst as part of the burst. If the number of concurrent
+        // runs is limited, most changes of a burst arrive only a few at a time.
         boolean isBurst = burstNanos.isPresent() && nowNanos - burstNanos.getAsLong() < BURST_DELAY_NANOS;
         for (String name : written) {
             ScheduledJob job = local.get(name);
@@ -98,8 +98,8 @@ final class Agenda {
     }
 
     /**
-     * Confirms that the jobs from {@link #take} were evaluated. Without this call, as after an
-     * {@code OutOfMemoryError}, all jobs are due again.
+     * Confirms that the jobs returned by {@link #take} were evaluated. If this call is missed, for example after an
+     * {@code OutOfMemoryError}, the next {@code take} returns all jobs.
      */
     void evaluated() {
         areAllDue = false;

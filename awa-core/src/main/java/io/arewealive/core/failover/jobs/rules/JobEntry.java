@@ -43,11 +43,13 @@ public record JobEntry(
     }
 
     /**
-     * Returns the time up to which the due times of a schedule count as done. After a schedule change, due times before
-     * the change do not count as missed, because the job ran on its previous schedule.
+     * Returns the time up to which a schedule's runs count as done, so that only later due times need a run.
      *
-     * @param registered when this node first knew the schedule; used if the job record does not say since when this
-     *     schedule applies
+     * <p>After a schedule change, the new schedule's due times from before the change also count as done. They were not
+     * missed, because the job was still running on its previous schedule.
+     *
+     * @param registered when this node first knew the schedule; used if the job record has no start time for this
+     *     schedule
      */
     Instant doneUntil(DueTimes due, Instant registered) {
         Instant since = job.filter(each -> DueTimes.isSame(each.definition().schedule(), due.text()))

@@ -29,11 +29,11 @@ public final class JobEvents {
     }
 
     /**
-     * Returns the run record and the event, if any, for a finished run.
+     * Returns the run record for a finished run, and the event to publish, if any.
      *
-     * <p>A failed attempt that will be retried produces an event, but does not mark the job as failing. If the attempt
-     * hung, or no retry follows, the job is marked as failing and no event is produced. A job that is already failing
-     * produces no event either.
+     * <p>A failed attempt that will be retried produces an event, but does not mark the job as failing. A failed
+     * attempt that hung, or that will not be retried, marks the job as failing and produces no event. A job that is
+     * already marked as failing produces no event either.
      */
     static End ofEnd(JobEntry entry, ScheduledRun run) {
         Optional<Instant> before = entry.run().flatMap(ScheduledRun::failingSince);

@@ -120,9 +120,11 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     }
 
     /**
-     * Returns the time of the next run. If the job skips missed runs, this is normally not a missed due time. However,
-     * the missed due time is returned while no node can run the job, so that the job stays overdue, and while the job
-     * waits in a {@link RunQueue}.
+     * Returns the time of the next run.
+     *
+     * <p>For a job that skips missed runs, the result is normally not a missed due time. There are two exceptions.
+     * While no node can run the job, the missed due time is returned so that the job stays overdue. The missed due time
+     * is also returned while the job waits in a {@link RunQueue}.
      */
     private Optional<Instant> next() {
         Optional<NextRun> scheduled = entry.times()

@@ -54,11 +54,11 @@ public record JobSnapshot(
     }
 
     /**
-     * Returns the time up to which due times count as done, including the due times that a cluster recovery has
+     * Extends {@code done}, the time up to which a job's runs count as done, by the runs that a cluster recovery has
      * skipped.
      *
-     * <p>The result is {@code skippedUntil} if the recovery skipped a due time after {@code done}. Otherwise the result
-     * is {@code done}, so that a job with a fixed delay keeps counting that delay from its last run.
+     * <p>Returns {@code skippedUntil} if the recovery skipped a run that was due after {@code done}. Otherwise returns
+     * {@code done} unchanged, so that a job with a fixed delay keeps counting the delay from its last run.
      */
     Instant withSkipped(DueTimes times, Instant done) {
         return done.isBefore(skippedUntil) && !times.after(done).isAfter(skippedUntil) ? skippedUntil : done;

@@ -29,8 +29,9 @@ final class LocalRun {
     private Optional<String> thrown = Optional.empty();
 
     /**
-     * The start of the outage that has interrupted the run, which is when the last confirmed renewal was sent. An
-     * outage is a period in which no lease renewal is confirmed. Empty if there was no such outage, or if it is over.
+     * The start of the outage that interrupted the run. An outage is a period in which no lease renewal is confirmed.
+     * It counts from when the last confirmed renewal was sent. Empty if no outage has interrupted the run, or if the
+     * outage is over.
      */
     private OptionalLong silentSinceNanos = OptionalLong.empty();
 
@@ -63,8 +64,8 @@ final class LocalRun {
     }
 
     /**
-     * Returns the lease that this run would have under the given lease timing, if that lease is shorter than the run's
-     * current lease. Empty if it is not shorter, or if the run has finished.
+     * Recomputes this run's lease duration from the given lease timing, and returns the result if it is shorter than
+     * the current lease. Empty if the result is not shorter, or if the run has finished.
      */
     Optional<ShorterLease> leftBehind(LeaseTiming node) {
         Duration time =
@@ -122,8 +123,9 @@ final class LocalRun {
     }
 
     /**
-     * Returns true while the outage that interrupted the run continues. The run's outcome must not be recorded until
-     * then, because its message states the length of the outage.
+     * Returns true if the run was interrupted because its lease renewals were not confirmed, and this outage is not
+     * over yet. The run's outcome must not be recorded during the outage, because the outcome message states how long
+     * the outage lasted.
      */
     boolean isInOutage() {
         return silentSinceNanos.isPresent();
@@ -151,9 +153,11 @@ final class LocalRun {
     }
 
     /**
-     * Finishes a run whose task was never called. Another node may then run this due time, even if the job runs at most
-     * once. The exception is a run that has lost its lease or exceeded its time limit, which finishes like any other
-     * interrupted run.
+     * Finishes a run whose task was never called. Another node may then take the run over, even if the job is set to
+     * run at most once.
+     *
+     * <p>This does not apply to a run that has lost its lease or exceeded its time limit. Such a run finishes like any
+     * other interrupted run.
      */
     void declined(Instant now) {
         if (interruption.filter(cause -> cause != Interruption.STOPPED).isPresent()) {

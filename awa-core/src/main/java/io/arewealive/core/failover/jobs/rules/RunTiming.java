@@ -40,9 +40,11 @@ record RunTiming(Duration lease) {
     }
 
     /**
-     * Returns how long a confirmed renewal lets a run continue, counted from when the renewal was sent. This time is
-     * longer than the job lease, so that the run survives a process pause as long as the lease. Such a pause may begin
-     * just before the next renewal is due, and that renewal must still be confirmed after the pause.
+     * Returns how long a run may continue after a confirmed lease renewal, counted from when the renewal was sent.
+     *
+     * <p>The result is the job lease plus the renewal interval plus the time to confirm a renewal. The run thus
+     * survives a process pause that lasts a whole job lease. In the worst case, the pause begins just before the next
+     * renewal is due, and that renewal must still be sent and confirmed after the pause.
      */
     Duration tenure() {
         return renewal().plus(lease).plus(CONFIRMATION_TIME);

@@ -149,8 +149,8 @@ public final class ScheduleRules {
     }
 
     /**
-     * Reports the latest time at which the cluster may have forgotten its leases. If the time has changed, the claims
-     * and runs from up to that time are discarded; see {@link #leasesLost}.
+     * Tells the rules the latest time at which the cluster may have forgotten its leases. If the time differs from the
+     * previous call, claims and runs that began at or before that time are discarded; see {@link #leasesLost}.
      */
     public void leasesLostAt(OptionalLong nanos) {
         if (!nanos.equals(leasesLostAt)) {
@@ -167,8 +167,8 @@ public final class ScheduleRules {
     public void leasesLost(LongPredicate nanos) {
         agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
-            // Discard the claim, because it may have failed and then be applied by a cluster recovery. Its fencing
-            // token may then be one that another node has already used.
+            // Discard the claim. The claim may have failed at first, and only been applied later by a cluster recovery.
+            // In that case, another node may already have used the claim's fencing token.
             if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
                 job.claim = Optional.empty();
                 job.localRun.ifPresent(LocalRun::lose);
@@ -492,8 +492,8 @@ public final class ScheduleRules {
     private Optional<NextRun> next(ScheduledJob job, JobEntry entry, JobSnapshot snapshot, Instant wall) {
         DueTimes times = job.definition.times();
         boolean catchesUp = job.definition.stored().catchesUp() || queue.contains(job.name);
-        // If this process claimed the first attempt of a run but lost the lease before starting it, do not count the
-        // run's due time as done.
+        // This process may have claimed the first attempt of a run, and then lost the lease before starting the task.
+        // The run has then not happened, so do not count its due time as done.
         Instant done = entry.run()
                 .filter(run ->
                         isClaimedOnly(job, run, snapshot) && run.attempt().number() == 1)
@@ -505,10 +505,10 @@ public final class ScheduleRules {
 
     private void claim(
             ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, long nowNanos, Instant wall) {
-        // Nodes normally take turns to claim a due run, each after its own ClaimOrder delay. Do not add that delay
-        // while the due time is in the future. An operator can request a run whose due time is ahead of this node's
-        // clock. For such a run, next.at() is always the current time, so next.at() plus a delay would never be
-        // reached.
+        // Nodes normally take turns to claim a due run: each node first waits for its own ClaimOrder delay. Skip the
+        // delay if the due time is in the future. This happens when an operator requests a run with a due time that is
+        // ahead of this node's clock. For such a run, next.at() is always the current time, so next.at() plus a delay
+        // would never be reached.
         boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
         job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
         Instant turn = hasTurn

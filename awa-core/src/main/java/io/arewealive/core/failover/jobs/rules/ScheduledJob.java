@@ -14,8 +14,8 @@ final class ScheduledJob {
     Definition definition;
     boolean isRegistered = true;
     /**
-     * The revision of the run record that this node's last write replaces. The write counts as pending until its
-     * outcome or a newer revision is known.
+     * The revision that the run record had before this node's last write. That write counts as pending until its
+     * outcome arrives, or until this node sees a newer revision of the run record.
      */
     Optional<Long> writtenOver = Optional.empty();
 

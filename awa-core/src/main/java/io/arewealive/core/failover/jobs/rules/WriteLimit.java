@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Limits the pending writes of one kind to the number that the cluster confirms promptly; further jobs wait. A claim
- * that is confirmed late has already used up its lease, so without this limit an overloaded cluster would record runs
- * but start none.
+ * Limits the number of pending writes of one kind, such as claims. The limit adapts to how many writes the cluster
+ * confirms promptly. Jobs over the limit wait.
+ *
+ * <p>Without the limit, an overloaded cluster would record runs but start none, because each claim would be confirmed
+ * only after its lease time was used up.
  */
 final class WriteLimit {
 

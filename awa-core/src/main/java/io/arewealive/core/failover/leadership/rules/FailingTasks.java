@@ -5,9 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The leader tasks that have failed on this node so recently that they may fail again. A failure is <i>settled</i>, and
- * is forgotten, once the task's next run has had enough time to show that the task works. That run may be on this node
- * or on another node.
+ * Tracks the leader tasks that have recently failed on this node and may fail again. A failure is <i>settled</i> once
+ * the task's next run, on any node, has had enough time to show that the task works. Settled failures are removed.
  */
 final class FailingTasks {
 
@@ -22,8 +21,9 @@ final class FailingTasks {
     private final Map<String, Long> settledAtNanos = new HashMap<>();
 
     /**
-     * Records a failure. For the failure to settle, the next run must last 1.5 times as long as the failed run, and at
-     * least a minute. A task that fails every few minutes therefore never settles.
+     * Records a failure, and computes when it settles. After the backoff, the next run must last 1.5 times as long as
+     * the failed run, and at least a minute. The failures of a task that fails every few minutes therefore never
+     * settle. If the failed run lasted {@link #LONG_RUN} or more, a minute is enough.
      *
      * @param pause the backoff before this node competes again
      */

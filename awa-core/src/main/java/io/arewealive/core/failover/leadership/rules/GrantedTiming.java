@@ -42,8 +42,9 @@ final class GrantedTiming {
     }
 
     /**
-     * Relies on the shortest lease timing of all earlier claims. Called when this node finds its lease in the holder
-     * record, because any of the earlier claims may have created that lease.
+     * Switches to the shortest lease timing that any earlier claim has requested. Called when this node finds its own
+     * lease in the holder record. Any of the earlier claims may have created that lease, so only the shortest timing is
+     * safe.
      */
     void found() {
         reliedOn = claims.stream().min(Comparator.comparing(LeaseTiming::lease)).orElse(reliedOn);
@@ -52,8 +53,9 @@ final class GrantedTiming {
     }
 
     /**
-     * Updates the timing on which the holder relies. If the wanted timing has a shorter lease, the holder uses it
-     * immediately. If it has a longer lease, the holder uses it only once the lease in the store has that timing.
+     * Updates the lease timing on which the holder relies. A {@code wanted} timing with a shorter lease takes effect
+     * immediately. A {@code wanted} timing with a longer lease takes effect only after the lease in the store has been
+     * changed to match.
      *
      * @param untilNanos until when the holder already relies on the lease
      */

@@ -28,9 +28,9 @@ import java.util.TreeMap;
 final class GroupPlan {
 
     /**
-     * How much a failed task adds to the load of the node on which it failed. When another node takes the task over,
-     * the failing node has one leadership fewer and the other node has one more. A weight of 2 makes up for both, so
-     * that the failing node does not get a healthy task in exchange.
+     * How much a failed task adds to the load of the node on which it failed. When the task moves to another node, the
+     * failing node has one leadership fewer and the other node has one more, which is a difference of 2. This weight
+     * cancels the difference, so that the plan does not move a healthy task to the failing node in exchange.
      */
     private static final int FAILURE_WEIGHT = 2;
 
@@ -93,8 +93,9 @@ final class GroupPlan {
     }
 
     /**
-     * Returns the candidates that rank highest under the other election rules (maintenance, work and priority) and have
-     * set a group, without the excluded node.
+     * Returns the candidates to which the plan may assign a leadership. These are the candidates that rank highest
+     * under the other election rules (maintenance, work and priority). Candidates without a balancing group are
+     * omitted, and so is the node {@code except}.
      */
     private List<NodeId> eligible(List<Candidate> candidates, Optional<NodeId> except) {
         boolean needsWork = LeaderPlacement.someoneHasWork(candidates, snapshot);
@@ -118,8 +119,9 @@ final class GroupPlan {
     }
 
     /**
-     * Returns the candidates on which the task has failed. The list is empty unless an online candidate with work has
-     * had no failure, because a task that fails everywhere says nothing about any one node.
+     * Returns the candidates on which the task has failed, provided that some online candidate has work for the
+     * leadership and no failure. Otherwise returns an empty list, because a task that fails everywhere says nothing
+     * about any one node.
      */
     private List<NodeId> failing(List<Candidate> candidates) {
         List<NodeId> failing = new ArrayList<>();
@@ -170,8 +172,8 @@ final class GroupPlan {
             if (leader.isEmpty()) {
                 vacant.computeIfAbsent(others, unused -> new ArrayList<>()).add(name);
             } else {
-                // Queue each node's leaderships so that the longest-held one moves first. A task that has just arrived
-                // after failing on another node is thus not sent back to that node.
+                // Order each node's leaderships so that the longest-held leadership moves first. This keeps a task that
+                // has just arrived from being sent back to the node on which it failed.
                 held.computeIfAbsent(leader.get(), unused -> new PriorityQueue<>(Comparator.comparingLong(Held::token)))
                         .add(new Held(name, state.held().map(HeldLease::lease).orElse(Long.MAX_VALUE), others));
             }
@@ -187,8 +189,9 @@ final class GroupPlan {
         }
 
         /**
-         * Assigns vacant leaderships to the least loaded nodes. Each node gets consecutive names, so that the plan for
-         * the remaining leaderships stays the same in whatever order the claims arrive.
+         * Assigns vacant leaderships to the least loaded nodes. Each node gets a consecutive range of the names. The
+         * plan for the leaderships that are still vacant then stays the same, regardless of the order in which the
+         * claims arrive.
          */
         private void assign(List<String> names, List<NodeId> nodes) {
             List<NodeId> takers = new ArrayList<>();

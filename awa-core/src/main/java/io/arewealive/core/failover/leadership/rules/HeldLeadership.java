@@ -10,9 +10,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The state of one leadership on this node, from waiting for the leadership to releasing it. The stages follow each
- * other in order, with three exceptions: a failed claim returns to {@code WAITING}, a lease that is found in the holder
- * record needs no claim, and work that never started needs no stop.
+ * The state of one leadership on this node, from waiting for the leadership to releasing it. The
+ * {@linkplain Stage stages} follow each other in order, with three exceptions:
+ *
+ * <ul>
+ *   <li>A failed claim returns to {@code WAITING}.
+ *   <li>{@code CLAIMING} is skipped if this node finds its own lease in the holder record.
+ *   <li>{@code STOPPING} is skipped if the work never started.
+ * </ul>
  */
 final class HeldLeadership {
     /** The phase of this node's participation. */
@@ -137,8 +142,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns true if the lease no longer suits the candidate's settings, so that the leadership must be handed over.
-     * That is the case if, since the claim, the time that another process needs to stop the work has grown, or the
+     * Returns true if the leadership must be handed over because its lease no longer suits the candidate's settings.
+     * Two changes since the claim have this effect: another process now needs more time to stop the work, or the
      * {@linkplain LeadershipRules#freeze freeze option} has changed.
      */
     boolean isOutgrown() {
@@ -174,9 +179,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns true, and records the attempt, if this waiting node must now renew a frozen leadership's lease on behalf
-     * of its holder. The holder cannot renew the lease without a quorum, and must not lose it to another node for that
-     * reason.
+     * Returns true if this node, which is waiting for a {@linkplain LeadershipRules#freeze frozen} leadership, must now
+     * renew the lease on behalf of the holder. If so, also records the attempt. A holder without a quorum cannot renew
+     * its own lease, but must not lose a frozen leadership to another node.
      */
     boolean takeForeignRenewal(long nowNanos) {
         return candidate.freezes() && takeWrite(FOREIGN_RENEWAL_NANOS, nowNanos);
@@ -226,8 +231,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Examines the current holder record. Returns true if an earlier call saw the record for this node's lease, and
-     * that record has now been deleted or replaced.
+     * Returns true if the holder record for this node's lease has been deleted or replaced. Returns false until a call
+     * has seen that record at least once.
      */
     boolean observeLoss(Optional<HeldLease> held) {
         isObserved |= isHeldBy(held);
@@ -317,9 +322,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns why this node stopped leading, so that the reason can be stored with the release of the lease. Later
-     * calls return empty. If the store refuses the release with the reason, the next attempt therefore releases the
-     * lease without a reason.
+     * Returns why this node stopped leading, so that the release of the lease can store the reason. Only the first call
+     * returns the reason. If the store refuses a release that includes the reason, the retry is therefore sent without
+     * it.
      */
     Optional<String> takeReason() {
         Optional<String> reason = unreportedReason;

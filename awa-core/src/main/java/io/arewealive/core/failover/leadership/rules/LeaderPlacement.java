@@ -110,9 +110,9 @@ final class LeaderPlacement {
     /**
      * Returns why the previous holder lost the leadership.
      *
-     * <p>If the holder's process seems to have exited, but its node reports a disk problem, the disk problem is
-     * returned as the reason. Such a node has not crashed. Its stop supervisor releases the lease in the same way after
-     * a failed renewal as after a crash, so both cases look like a process exit.
+     * <p>If the loss looks like a process exit, but the holder's node reports a disk problem, returns the disk problem.
+     * Such a node has not crashed; it has failed to renew its lease. The stop supervisor releases the lease in the same
+     * way in both cases, so a failed renewal also looks like a process exit.
      */
     private String reasonOf(ClusterSnapshot.PreviousHolder previous) {
         ClusterSnapshot.ObservedNode node = snapshot.nodes().get(previous.node());

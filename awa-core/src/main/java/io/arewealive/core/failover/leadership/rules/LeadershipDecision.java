@@ -60,8 +60,8 @@ public sealed interface LeadershipDecision {
     record Lead(String name, long token, long untilNanos, LeaderRecord holder) implements LeadershipDecision {}
 
     /**
-     * This node is no longer the leader. {@link LeadershipRules#stopped} must be called when everything on this node
-     * has been notified and has stopped.
+     * Announces that this node is no longer the leader. The caller must notify this node's listeners and tasks, and
+     * call {@link LeadershipRules#stopped} once all of them have stopped.
      */
     record Stop(String name, long token, String why, boolean isResignation) implements LeadershipDecision {}
 }

@@ -165,8 +165,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Sets whether the holder keeps the leadership indefinitely without a quorum. Only the holder, or a node with proof
-     * that the holder has exited, releases such a frozen leadership.
+     * Sets whether the leadership is <i>frozen</i>, which means that the holder keeps it indefinitely, even without a
+     * quorum. A frozen leadership is released only by its holder, or by a node with proof that the holder has exited.
      */
     public void freeze(String name, boolean frozen) {
         findCandidate(name).ifPresent(candidate -> candidate.setFreezing(frozen));
@@ -229,9 +229,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Sets the test for whether the cluster may have forgotten a lease that was requested at a given time. If so, this
-     * node does not use the lease even if the holder record names this node. The claim may have failed at first, and
-     * only been applied by a cluster recovery.
+     * Sets the predicate that tells whether the cluster may have forgotten a lease, given the time at which the lease
+     * was requested. This node does not use such a lease, even if the holder record names this node. The record proves
+     * nothing here, because the claim may have failed at first and only been applied later by a cluster recovery.
      */
     public void leasesLost(LongPredicate requestedNanos) {
         isLeaseLost = requestedNanos;
@@ -409,9 +409,10 @@ public final class LeadershipRules {
     }
 
     /**
-     * Handles a holder record that is found while this node is waiting. The lease may belong to this node, after a
-     * claim with an unknown outcome or from an earlier incarnation. Another node's lease is renewed if the leadership
-     * is frozen.
+     * Handles a holder record that this node sees while it is waiting for the leadership. The lease in the record may
+     * be this node's own, either from a claim with an unknown outcome or from an earlier incarnation. If the lease
+     * belongs to another node and the leadership is {@linkplain #freeze frozen}, this node renews the lease on the
+     * holder's behalf.
      */
     private void handleHolder(HeldLeadership leadership, HeldLease held, ClusterSnapshot snapshot) {
         LeaderRecord holder = held.holder();
@@ -620,8 +621,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns when the last confirmed renewal of a leadership's lease was sent, if that lease has expired. Called when
-     * the leadership is stopped.
+     * Returns when the last confirmed renewal of a leadership's expired lease was sent; empty if the lease has not
+     * expired. Called when the leadership is stopped.
      */
     public OptionalLong expiredSince(String name) {
         return Objects.requireNonNull(leaderships.get(name)).lease().expiredSince(nowNanos);
@@ -641,9 +642,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns the shorter leases that a closing node should set for its leaderships. Includes each leadership that has
-     * a {@linkplain LeaseTiming long lease} and whose tasks have not stopped. Excludes a leadership that has had hooks,
-     * because another process may rely on its lease.
+     * Returns the shortened leases that a closing node should set for leaderships whose tasks have not stopped. Only
+     * leaderships with a {@linkplain LeaseTiming long lease} are included. A leadership that has had hooks is excluded,
+     * because another process may rely on its current lease.
      */
     public List<ShorterLease> leftBehind() {
         return leaderships.values().stream()

@@ -120,8 +120,9 @@ final class LocalCandidate {
     }
 
     /**
-     * Returns the digest of the secret that proves that the work on this node has stopped. If another process stops the
-     * work, this is that process's digest. Otherwise it is {@code ofProcess}, the digest of this process.
+     * Returns the digest of the exit proof, the secret that proves that the work on this node has stopped. If an
+     * external process stops the work, returns the digest for that process. Otherwise returns {@code ofProcess}, the
+     * digest for this process.
      */
     String exitProofDigest(String ofProcess) {
         return externalStopNanos == 0 ? ofProcess : stopProofDigest.get();

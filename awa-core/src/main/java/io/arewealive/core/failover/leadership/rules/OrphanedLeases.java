@@ -30,8 +30,9 @@ final class OrphanedLeases {
     private Map<Long, Long> firstSeenNanosByLease = Map.of();
 
     /**
-     * When the release of each lease was last requested. A release is retried because it may have failed. Waiting is no
-     * alternative, because the lease of a {@linkplain LeadershipRules#freeze frozen} leadership does not expire soon.
+     * When this node last requested the release of each lease. The request is repeated because it may have failed.
+     * Waiting for the lease to expire instead would not work for a {@linkplain LeadershipRules#freeze frozen}
+     * leadership, whose lease does not expire soon.
      */
     private final Map<Long, Long> handled = new HashMap<>();
 

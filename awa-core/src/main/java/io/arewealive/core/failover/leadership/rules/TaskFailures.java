@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The leader tasks that have recently failed on this node. While a failure is remembered, no healthy task is stopped to
- * hand that leadership to this node, and the failure counts toward this node's share of its group ({@link GroupPlan}).
+ * The leader tasks that have recently failed on this node. Each failure is remembered for a while, which has two
+ * effects. First, a node on which the task is healthy does not hand the leadership over to this node. Second, the
+ * failure counts toward this node's share of the balancing group; see {@link GroupPlan}.
  *
- * <p>After a pause, the failures of a group are forgotten gradually: first one, a minute later two, then four. If a
- * task fails again, this sequence starts over after twice the pause. A broken node is thus retried with only a few
- * tasks and less and less often, while a repaired node soon gets its share back.
+ * <p>After a backoff pause, the failures of a group are forgotten gradually, so that this node can get those tasks
+ * again: first one failure, a minute later two, then four. If a task fails again, this sequence starts over after twice
+ * the pause. A broken node is thus retried with only a few tasks and less and less often, while a repaired node soon
+ * gets its share back.
  */
 final class TaskFailures {
 
@@ -24,8 +26,8 @@ final class TaskFailures {
     private final Map<String, Group> groups = new HashMap<>();
 
     /**
-     * The latest failure of each leadership, as shown in the status, oldest first. A failure is still shown after a
-     * short pause has elapsed, because the next attempt may take minutes to fail.
+     * The latest failure of each leadership, as shown in the status, oldest first. The status keeps showing a failure
+     * after a short backoff pause has elapsed, because the task's next attempt may take minutes to fail.
      */
     private final Map<String, Failure> shown = new LinkedHashMap<>();
 
@@ -76,13 +78,19 @@ final class TaskFailures {
         private long pauseNanos = STEP_NANOS;
         private long nextNanos;
 
-        /** How many failures were forgotten since the last new one. */
+        /**
+         * How many entries {@link #forgetSome} has removed from {@link #failures} since the pause was last restarted.
+         * Each call removes at most this number plus one, which gives the sequence 1, 2, 4. A new failure doubles the
+         * pause if this number is not 0.
+         */
         private int forgotten;
 
         /**
-         * Records a failure of a task, and restarts the group's pause unless an earlier failure of the same task is
-         * still remembered. A task that fails on every node keeps returning to this node. If each of its failures
-         * restarted the pause, the retries of the other tasks would be postponed each time.
+         * Records a failure of a task, and restarts the group's backoff pause.
+         *
+         * <p>The pause is not restarted if {@link #failures} already contains the task. A task that fails on every node
+         * keeps returning to this node. Restarting the pause each time would keep postponing the retries of the group's
+         * other tasks.
          */
         void add(String name, Failure failure) {
             if (failures.put(name, failure) == null) {

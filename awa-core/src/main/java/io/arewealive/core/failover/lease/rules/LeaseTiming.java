@@ -61,9 +61,9 @@ public record LeaseTiming(Duration lease, Duration configured) {
     }
 
     /**
-     * Returns how much longer the other candidates wait before they claim a leadership that the {@code GroupPlan} has
-     * assigned to one node. The assigned node needs this head start because it has usually just started and has many
-     * leaderships to claim. Each leadership that another node claims first must be moved again.
+     * Returns the extra delay before other candidates claim a leadership that {@code GroupPlan} has assigned to one
+     * node. The delay gives the assigned node a head start, because that node has usually just started and has many
+     * leaderships to claim. If another node claimed one of them first, the leadership would have to be moved again.
      */
     public Duration headStart(int groupSize) {
         return Duration.ofNanos(

@@ -76,8 +76,8 @@ public final class RenewedLease {
     }
 
     /**
-     * Changes the margins for all future answers. The next renewal is never postponed, because with a longer interval
-     * it could be sent after the holder's right to act has expired.
+     * Changes the margins for all future answers. A shorter renewal interval may bring the next renewal forward, but a
+     * longer interval never postpones it. A postponed renewal could be sent after the holder's time to act has run out.
      */
     public void setMargins(Margins next) {
         margins = next;
