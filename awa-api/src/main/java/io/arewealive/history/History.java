@@ -122,8 +122,9 @@ public record History(
     }
 
     /**
-     * Prepends the events of deleted nodes with the same name to a node's own events. Only events before the node's
-     * first event are included, so that a renamed node does not inherit events that overlap its own lifetime.
+     * Returns a node's own events, preceded by the events of deleted nodes that had the same name. An event of a
+     * deleted node is included only if it precedes the node's first own event. This limit matters for a renamed node,
+     * which may have existed at the same time as the deleted node whose name it now has.
      */
     private static List<Event> withPredecessors(List<Event> own, List<Event> ofName) {
         long first = own.isEmpty() ? Long.MIN_VALUE : own.get(0).number();
@@ -139,7 +140,8 @@ public record History(
 
     /** Returns the unobserved period that an event reports: a period without a Raft leader, or a gap of lost events. */
     private static Optional<Span> unwatched(Event event, List<Event> events) {
-        // Check the event type. A restore event also has the detail "from", but there it refers to the backup.
+        // Only in a QUORUM event does the detail "from" mark the start of a period without a Raft leader. A restore
+        // event also has that detail, but there it refers to the backup.
         if (event.type() == EventType.QUORUM) {
             return EventTimes.detail(event, "from")
                     .flatMap(from -> EventTimes.detail(event, "to")

@@ -76,8 +76,8 @@ final class NodeTimeline {
     }
 
     /**
-     * Handles the deletion of the node's row. If the instance was lost, the time until a node with this name is online
-     * again counts as downtime. Otherwise, that time counts as unknown.
+     * Handles the deletion of the node's row from the node table. A gap follows until a node with the same name is
+     * online again. The gap counts as downtime if the deleted instance was lost, and as unknown time otherwise.
      */
     private void deleted(Event event) {
         String turnover = event.details().getOrDefault("turnover", "");

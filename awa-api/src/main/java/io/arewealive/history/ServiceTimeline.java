@@ -58,9 +58,9 @@ final class ServiceTimeline {
     }
 
     /**
-     * Adds the period that ends at the given time. If the target was not running, the period counts as an intentional
-     * stop if {@code details} has a {@code cause}. That detail explains why the state raises no alert, for example
-     * because of maintenance.
+     * Adds the period that ends at the given time. The period counts as an intentional stop if the target was not
+     * running and {@code details} contains a {@code cause}. That detail gives a reason why no alert is needed, such as
+     * maintenance.
      */
     private void end(Instant time, boolean over, String code, Map<String, String> details) {
         Span span = new Span(since, time).within(window);

@@ -26,9 +26,9 @@ record CronTimes(String text, CronExpression expression, ZoneId zone) implements
     }
 
     /**
-     * Returns the next match of an interval expression. At a clock change, a repeated hour matches twice and a skipped
-     * hour does not match. If clock changes skip every time that the expression matches, falls back to
-     * {@link #oncePerLocalTime}.
+     * Returns the next match of an expression that describes an interval, such as every 15 minutes. At a clock change,
+     * the times in a repeated hour match twice, and the times in a skipped hour do not match. If every matching time
+     * falls into a skipped hour, this method falls back to {@link #oncePerLocalTime}.
      */
     private Instant atAnyOffset(Instant start) {
         Instant from = start;
@@ -46,8 +46,9 @@ record CronTimes(String text, CronExpression expression, ZoneId zone) implements
     }
 
     /**
-     * Returns the next match of a time-of-day expression. At a clock change, a repeated local time matches only at its
-     * first occurrence, and a skipped local time matches at the end of the gap.
+     * Returns the next match of an expression that describes fixed times of day, such as 2:30. If a clock change
+     * repeats that time, only the first occurrence matches. If the clock jumps over that time, for example from 2:00 to
+     * 3:00, the match is at 3:00.
      */
     private Instant oncePerLocalTime(Instant from) {
         LocalDateTime local = LocalDateTime.ofInstant(from.minusSeconds(1), zone);

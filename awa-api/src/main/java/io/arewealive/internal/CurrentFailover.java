@@ -8,8 +8,9 @@ import io.arewealive.part.Registration;
 import java.time.Duration;
 
 /**
- * Lets AWA's own implementations of {@link Failover} define only the current method names. The deprecated methods stay
- * abstract in {@link Failover}, because users implement them.
+ * Implements the deprecated methods of {@link Failover} by calling their renamed replacements, so that AWA's own
+ * implementations define only the replacements. The deprecated methods stay abstract in {@link Failover}, because users
+ * implement them.
  */
 public interface CurrentFailover extends Failover {
     @Override

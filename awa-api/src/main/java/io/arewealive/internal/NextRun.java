@@ -48,9 +48,9 @@ public record NextRun(Instant at, Instant due, Attempt attempt) {
     }
 
     /**
-     * Chooses the next run. A retry or rerun takes precedence over later scheduled runs. If that choice is not due yet
-     * and an operator has requested a run, the requested run is chosen instead. A paused job executes only requested
-     * runs.
+     * Chooses the next run. The regular choice is a pending retry or rerun, or otherwise the next scheduled run. If the
+     * regular choice is not due yet and an operator has requested a run, the requested run is chosen instead. A paused
+     * job executes only requested runs.
      *
      * @param requested the time of an operator's run request; empty if no request is pending
      */

@@ -56,8 +56,8 @@ final class Failures {
     }
 
     /**
-     * Returns the exception for a TLS failure, in which only one side uses TLS or the certificate is not trusted; empty
-     * for any other failure. After a TLS failure, no request has been sent.
+     * Returns the exception to throw if {@code failure} was caused by TLS, and empty otherwise. TLS fails if only one
+     * side uses it, or if the server's certificate is not trusted. In both cases, no request has been sent.
      */
     private static Optional<RemoteAwaException> tlsFailure(String server, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

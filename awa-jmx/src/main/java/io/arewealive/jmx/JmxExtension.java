@@ -37,9 +37,9 @@ public final class JmxExtension implements NodeExtension {
     /**
      * Registers the MBeans.
      *
-     * @throws IllegalStateException if another instance has registered the same names
-     * @throws StartException instead of {@code IllegalStateException} in an embedded node, which then waits until the
-     *     names are free
+     * @throws IllegalStateException if this node is not embedded, and another instance has registered the same names
+     * @throws StartException if this node is embedded, and another instance has registered the same names. The node
+     *     then waits until the names are free
      */
     @Override
     public AutoCloseable open(ExtensionContext context) {

@@ -116,8 +116,8 @@ public final class RemoteAwa implements Server {
      * The key-value store, accessed through the server.
      *
      * <p>At most 16 watches and event followers can be open at the same time. Each watch has its own connection and a
-     * daemon thread {@code awa-kv-watch-N}. It continues at its revision after a lost connection, and stops when this
-     * object is closed.
+     * daemon thread {@code awa-kv-watch-N}. After a lost connection, a watch resumes from the revision that it had
+     * reached. All watches stop when this client is closed.
      */
     @Override
     public KeyValue keyValue() {

@@ -22,9 +22,9 @@ public final class Mib {
     private Mib() {}
 
     /**
-     * Returns the SNMP engine id, in hexadecimal, that this node's agent creates when it first starts. The agent keeps
-     * its engine id even if the node id changes later. In that case, read the engine id from the file
-     * {@code snmp-engine} in the data directory.
+     * Returns the SNMP engine id, in hexadecimal, that a node's agent derives from the node id at its first startup.
+     * The agent keeps that engine id even if the node id changes later. If the node id has changed, read the engine id
+     * from the file {@code snmp-engine} in the data directory instead.
      */
     public static String engineId(NodeId node) {
         return HexFormat.of().formatHex(EngineIdentity.of(node).getValue());

@@ -88,8 +88,8 @@ final class DemoCommand implements Callable<Integer> {
         shell.say("Starting three servers on this machine: " + String.join(", ", names) + " ...");
         cluster.start(first, "--first");
         cluster.await(first, "the startup of " + first, START_TIMEOUT, status -> isOnline(status, first));
-        // The first server is not a candidate for the task. It is therefore never killed, and its status page stays
-        // available.
+        // Only the other servers become candidates for the demo task. The demo kills the server that runs the task, so
+        // the first server survives and its status page stays available.
         for (String name : names.subList(1, names.size())) {
             cluster.start(
                     name,

@@ -293,9 +293,11 @@ public final class Main implements Callable<Integer> {
     }
 
     /**
-     * Returns the charset for the output, which is normally the encoding of the terminal. ASCII is replaced with UTF-8:
-     * ASCII applies if no locale is set (cron, ssh), and cannot represent all of the output. On Windows, a console has
-     * its own code page, and redirected output is UTF-8.
+     * Returns the charset for the output, which is normally the encoding of the terminal. If that encoding is ASCII,
+     * returns UTF-8, because ASCII cannot represent all of the output. The encoding is ASCII if no locale is set, as
+     * under cron or ssh.
+     *
+     * <p>On Windows, returns the code page of the console, or UTF-8 if the output is redirected.
      */
     private static Charset charset() {
         String name = OperatingSystem.isWindows() ? consoleEncoding() : System.getProperty("native.encoding", "UTF-8");

@@ -32,8 +32,9 @@ public final class ClientTls {
     private ClientTls() {}
 
     /**
-     * Creates a context that trusts the certificates in a PEM file for any host. A certificate that is signed by one of
-     * them is trusted only for the hosts that it names.
+     * Creates a TLS context that trusts the certificates in a PEM file. If a server presents one of these certificates,
+     * its host name is not checked. If a server presents a certificate that is signed by one of them, the certificate
+     * must name the server's host.
      *
      * @throws InitException if the file cannot be read or contains no certificate
      */

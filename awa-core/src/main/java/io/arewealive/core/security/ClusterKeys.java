@@ -359,8 +359,9 @@ public final class ClusterKeys {
     }
 
     /**
-     * Creates the exception for a file without a valid key. If the validity of every key begins in the future, the
-     * exception blames this machine's clock, because new keys are backdated.
+     * Creates the exception for a key file without a valid key. If all keys become valid only in the future, the
+     * exception says that this machine's clock is wrong. New keys are backdated, so with a correct clock they would
+     * already be valid.
      */
     private InitException noValidKey(Instant now, KeyFile of) {
         if (of.keys().isEmpty()) {

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 /**
  * Resolves the host names of nodes as other machines would.
  *
- * <p>Debian maps a machine's own name to 127.0.1.1 in {@code /etc/hosts}. Such a name means "this machine", but a node
- * that listens on another address cannot be reached at 127.0.1.1, and must not advertise that address to other nodes.
+ * <p>Debian maps a machine's own name to the loopback address 127.0.1.1 in {@code /etc/hosts}. That result only shows
+ * that the name refers to this machine. A node that listens on another address cannot be reached at 127.0.1.1, and must
+ * not advertise 127.0.1.1 to other nodes.
  *
  * @param bind the address on which this node listens
  */

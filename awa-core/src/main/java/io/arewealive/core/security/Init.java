@@ -37,8 +37,8 @@ public final class Init {
      * Creates the files.
      *
      * @return the lines of a human-readable report on what was done and what to do next
-     * @throws InitException if the operation fails. The files of the cluster are written first, so an import with
-     *     {@code --from} may have replaced them
+     * @throws InitException if the operation fails. With {@code --from}, the cluster's files may have been replaced
+     *     despite the failure, because they are written first
      */
     public static List<String> run(InitRequest request) {
         return run(request, List.of());

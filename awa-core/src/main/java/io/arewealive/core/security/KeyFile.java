@@ -107,7 +107,8 @@ final class KeyFile {
         try {
             all = Pkcs12Certificates.of(bytes, password);
         } catch (IOException e) {
-            // Neither keytool nor OpenSSL writes this encoding, so use only the certificates that the JDK has found.
+            // The file has an encoding that Pkcs12Certificates cannot read, and that neither keytool nor OpenSSL
+            // writes. Use only the certificates that the JDK has found.
             return;
         }
         for (X509Certificate each : all) {

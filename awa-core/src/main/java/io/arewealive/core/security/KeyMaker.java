@@ -55,8 +55,8 @@ final class KeyMaker {
     }
 
     /**
-     * Returns a copy that also suggests this alternative in the error message for a missing keytool. Only the caller
-     * knows how else the keys can be obtained.
+     * Returns a copy whose error message for a missing keytool also suggests {@code alternative}, another way to obtain
+     * the keys. The caller supplies this text, because only the caller knows the alternatives.
      */
     KeyMaker withAlternative(String alternative) {
         return new KeyMaker(javaHome, remedy + ", or " + alternative);

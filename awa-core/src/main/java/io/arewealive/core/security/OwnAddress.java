@@ -100,8 +100,11 @@ public record OwnAddress(String text, String why) {
 
     /**
      * Returns the addresses of an interface, with probable virtual IP addresses last. Java cannot distinguish a virtual
-     * IP address from the host's own address, so this is a heuristic: a virtual address often has a single-host prefix
-     * (/32 or /128), and is usually added later. On Linux, Java lists the newest IPv4 address of an interface first.
+     * IP address from the host's own address, so this method uses two heuristics. A virtual address often has a
+     * single-host prefix (/32 or /128), so such addresses come last. A virtual address is also usually added later, so
+     * older addresses come first.
+     *
+     * <p>On Linux, Java lists the newest IPv4 address first, so this method reverses the order of the IPv4 addresses.
      */
     private static Stream<InetAddress> addressesOf(NetworkInterface network) {
         Deque<InterfaceAddress> oldestFirst = new ArrayDeque<>();
@@ -127,8 +130,9 @@ public record OwnAddress(String text, String why) {
             for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean named = !host.equals(plain(address));
                 if (host.equalsIgnoreCase("localhost") && address.isLoopbackAddress()) {
-                    // Accept a loopback address for localhost, because localhost means loopback on every machine. This
-                    // machine's host name may also resolve to loopback here, but other machines resolve it differently.
+                    // The name localhost means loopback on every machine, so accept the loopback address. The next
+                    // check rejects loopback for other names, such as this machine's host name, because other machines
+                    // resolve those names differently.
                     return Optional.of(plain(address));
                 }
                 if (NetworkInterface.getByInetAddress(address) != null && !(named && address.isLoopbackAddress())) {

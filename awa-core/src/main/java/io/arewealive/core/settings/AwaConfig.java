@@ -196,8 +196,8 @@ public record AwaConfig(
     }
 
     /**
-     * Returns a copy in which the text of {@code awa.node.port} is the port that was selected at startup. Returns this
-     * configuration unchanged if a port is configured, or if {@code port} is 0.
+     * Returns a copy in which the setting {@code awa.node.port} shows {@code port}, the port that the node selected at
+     * startup. Returns this configuration unchanged if a port is configured, or if {@code port} is 0.
      */
     public AwaConfig withPort(int port) {
         return identity.port().isPresent() || port == 0

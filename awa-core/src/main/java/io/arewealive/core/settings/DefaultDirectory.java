@@ -43,7 +43,8 @@ public record DefaultDirectory(Path path) {
         try {
             Files.writeString(root().resolve(".gitignore"), "*\n", StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
-            // The file already exists, or only this node's own directory is writable, as with a mounted volume.
+            // Ignore the failure. Either the file already exists, or its directory is read-only. The second case occurs
+            // if only this node's own subdirectory is writable, as with a mounted volume.
         }
     }
 

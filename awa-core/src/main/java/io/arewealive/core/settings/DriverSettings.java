@@ -91,7 +91,7 @@ public record DriverSettings(String name, Map<String, String> settings) implemen
 
     /**
      * Returns true if this hook is a script and the system is Windows, which lacks the required shell. Such a hook is
-     * not registered, so that it does not make this node a candidate in an election.
+     * not registered, because registering it would make this node a candidate in the hook's leader election.
      */
     public boolean isUnavailable() {
         return OperatingSystem.isWindows() && require("kind").equals("script");

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks whether the heap of this process is large enough for the configured size of the key-value store.
+ * Checks whether the heap of this process is large enough for the configured size of the key-value store. The heap must
+ * be more than five times that size, for two reasons.
  *
- * <p>A full store can be in memory up to three times: a node that was offline holds its old store, the snapshot that it
- * receives, and the new store that it builds from the snapshot. A key with a short name counts as 72 bytes toward the
- * size limit, but occupies 170 bytes in each of the two stores and 35 bytes in the snapshot. The heap must therefore
- * hold more than five times the configured size.
+ * <p>First, the data can be in memory three times. A node that was offline holds its old store, the snapshot that it
+ * receives, and the new store that it builds from the snapshot.
+ *
+ * <p>Second, a key uses more memory than it counts toward the size limit. A key with a short name counts as 72 bytes,
+ * but occupies 170 bytes in each of the two stores and 35 bytes in the snapshot.
  *
  * @param maxHeapBytes the maximum heap size
  */

@@ -4,8 +4,8 @@ import io.arewealive.heartbeat.ProbeProvider;
 import java.util.List;
 
 /**
- * The built-in probes. The implementation is loaded with {@link java.util.ServiceLoader}, because the package of the
- * probes depends on this package.
+ * The built-in probes. The implementation is loaded with {@link java.util.ServiceLoader} to avoid a dependency cycle:
+ * the Java package that contains the probes already depends on this package.
  */
 public interface ProbeCatalogue {
 

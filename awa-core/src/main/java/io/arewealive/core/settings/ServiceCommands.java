@@ -113,8 +113,8 @@ public record ServiceCommands(ServiceSettings service) {
     }
 
     /**
-     * Returns the units that the service's commands are certain to start on this host. Unlike {@link #units}, this
-     * method omits doubtful cases.
+     * Returns the systemd units that the service's start and restart commands are certain to start on this host. Unlike
+     * {@link #units}, this method skips commands that may not run, or that may run on another host.
      */
     public List<String> startedUnits() {
         Set<String> units = new TreeSet<>();

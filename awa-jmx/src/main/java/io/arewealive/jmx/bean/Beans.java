@@ -95,8 +95,9 @@ public final class Beans implements AutoCloseable {
     }
 
     private synchronized void updateUnlessClosed() {
-        // Skip the update if the node table is unchanged and the Health MBean exists. An update reads the cluster and
-        // node names, which requires assembling a status. These names cannot change unless the node table changes.
+        // Skip the update if the node table is unchanged and the Health MBean exists. An update is costly, because it
+        // assembles a status to read the cluster and node names. Skipping it is safe, because these names change only
+        // when the node table changes.
         if (!closed && !(nodeBeans.isCurrent() && registry.exists(healthName))) {
             tryUpdate();
         }

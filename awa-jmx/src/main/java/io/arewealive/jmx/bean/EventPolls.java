@@ -13,8 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 final class EventPolls {
 
     /**
-     * How often a waiting caller checks for new events even if no signal has arrived. This check is needed because
-     * events that arrive together with a complete node table are not signaled individually.
+     * How often a waiting caller checks for new events even if it has not been signaled. The check is needed because
+     * the node does not signal every event: events that it receives together with a complete copy of the node table are
+     * not signaled individually.
      */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -110,8 +110,9 @@ final class HealthBean {
     }
 
     /**
-     * Returns the part of the summary that names the subjects in maintenance, or an empty string. The summary mentions
-     * these subjects because their problems do not affect the health.
+     * Returns the part of the health summary that says what is in maintenance, such as
+     * {@code ", db-1 and 2 more in maintenance"}; an empty string if nothing is in maintenance. The summary needs this
+     * note because the health ignores the problems of anything in maintenance.
      */
     private static String maintenance(ClusterStatus status) {
         List<String> subjects = status.problems().stream()

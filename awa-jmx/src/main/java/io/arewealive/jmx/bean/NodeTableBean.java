@@ -180,9 +180,9 @@ final class NodeTableBean {
     }
 
     /**
-     * Parses a node id; empty if the text is not an id. Used if the node table has no matching node, so that the
-     * command can still be submitted. For example, the command may be the retry of a deletion that has already been
-     * applied, and the caller must receive that outcome.
+     * Parses a node id; empty if the text is not an id. This method lets a caller submit a command for a node that is
+     * not in the node table. For example, a caller may retry a deletion that has already been applied, and must then
+     * receive the outcome of the first attempt.
      */
     private static Optional<NodeId> parse(String id) {
         try {

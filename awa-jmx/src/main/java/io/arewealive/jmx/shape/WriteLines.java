@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The text format for a batch of atomic writes: one line per write, with words separated by spaces. Keys and values are
- * in Base64, or {@code -} if empty. The word {@code new} stands for the lease that the same call grants.
+ * The text format for a batch of atomic writes. Each write is one line of words separated by spaces, such as
+ * {@code set KEY VALUE LEASE}. Keys and values are in Base64, or {@code -} if empty. If the call that submits the batch
+ * also grants a lease, the word {@code new} stands for the id of that lease.
  */
 public final class WriteLines {
 

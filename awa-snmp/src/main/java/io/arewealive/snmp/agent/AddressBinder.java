@@ -88,8 +88,9 @@ final class AddressBinder {
     }
 
     /**
-     * Returns true if a bind failed because the port is in use. For a port below 1024, only the exception message
-     * distinguishes this case from missing privileges, and the C library may translate that message.
+     * Returns true if a bind failed because the port is in use. Binding a port below 1024 can also fail for lack of
+     * privileges, and only the exception message distinguishes the two causes. The message is checked only for such
+     * ports, because the C library may translate it.
      */
     static boolean isTaken(IOException e, int port) {
         return e instanceof BindException

@@ -136,8 +136,8 @@ final class AgentPorts implements AutoCloseable {
             binders.add(AddressBinder.bind(address.host(), ListenAddress.DEFAULT_PORT, socket));
             close();
         } catch (IOException e) {
-            // The port is still in use, so retry on the next maintenance run. The previous instance leaves the cluster
-            // first, and releases its port only afterward.
+            // The port is still in use, so retry on the next maintenance run. This failure is expected: the instance
+            // that held the port leaves the cluster first, and releases the port only afterward.
         }
     }
 

@@ -19,17 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines whether this agent may take over the default port from the process that held it. A takeover is allowed
- * only if that process is an instance of this cluster and has left the cluster. Taking the port from any other process
- * would do harm: a standalone server would fail to restart, and the monitoring system of another cluster would read
- * data from the wrong cluster.
+ * Determines whether this agent may take over the default port from the process that held it, called the holder. A
+ * takeover is allowed only if the holder was an instance of this cluster and has left the cluster. Taking the port from
+ * any other process would do harm: a standalone server would fail to restart, and the monitoring system of another
+ * cluster would read data from the wrong cluster.
  *
- * <p>To identify the holder, this class sends a query to the port. The cluster cannot identify the holder, because it
- * does not know which nodes share an address, and the previous instance may stop before this instance has joined.
+ * <p>To identify the holder, this class sends a query to the port. The cluster's own data is not sufficient, for two
+ * reasons. The cluster does not know which nodes share an address, and the holder may stop before this node has joined.
  *
- * <p>Only the agent of an embedded node without {@code awa.snmp.port} answers the query, and the answer contains its
- * node id. The answer reveals no more than the agent's engine id does, and is no larger than the query. Other agents
- * drop the query as malformed.
+ * <p>Only the agent of an embedded node without {@code awa.snmp.port} answers the query. Other agents drop the query as
+ * malformed. The answer contains the holder's node id. It reveals no more than the agent's engine id does, and is no
+ * larger than the query.
  */
 final class DefaultPortHolder implements AutoCloseable {
 
@@ -95,8 +95,8 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the last holder of the port was a member of this cluster and has left the cluster. This method
-     * also sends a new query to the port, but only if the holder is known or the set of online nodes has changed.
+     * Returns true if the last holder of the port was a member of this cluster and has left the cluster. As a side
+     * effect, this method queries the port again if the holder is known or the set of online nodes has changed.
      */
     boolean hasLeft() {
         receive();
@@ -121,9 +121,9 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the given node has left this cluster or was deleted from it. If the node table has no row for
-     * that node, the change history is searched for a deletion. This is needed because an ephemeral node's row is
-     * deleted after the node has left or was lost, possibly before the local node has ever seen the row.
+     * Returns true if the given node has left this cluster or was deleted from it. If the node table has no row for the
+     * given node, this method searches the change history for the row's deletion. The row of an ephemeral node is
+     * deleted after that node has left or was lost, so the local node may never have seen the row.
      */
     private boolean hasLeft(NodeId node, View view) {
         for (NodeStatus row : view.status().nodes()) {

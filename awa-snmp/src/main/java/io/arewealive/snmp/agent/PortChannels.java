@@ -79,9 +79,9 @@ final class PortChannels {
     }
 
     /**
-     * Sets {@code SO_REUSEADDR} on all open channels, so that a wildcard channel and channels for specific addresses
-     * can share the port. The option is enabled only while a channel is being opened; otherwise another process could
-     * take over the port.
+     * Enables or disables {@code SO_REUSEADDR} on all open channels. The option lets a wildcard channel and channels
+     * for specific addresses share the port. It is enabled only while a channel is being opened, because it would also
+     * let another process take over the port.
      */
     private void setReuseAddress(boolean shared) {
         for (DatagramChannel channel : channels.values()) {

@@ -5,9 +5,10 @@ import java.util.List;
 /**
  * A textual convention that AWA-MIB defines itself.
  *
- * <p>Most of these conventions could be imported from standard MIB modules. However, Debian ships those modules in a
- * non-free package, and every Net-SNMP command prints a warning if a module is missing. Net-SNMP needs no files for the
- * basic SMIv2 modules, which every MIB module imports.
+ * <p>Most of these conventions could be imported from standard MIB modules, but those modules are often not installed:
+ * Debian ships them in a non-free package. If an imported module is missing, every Net-SNMP command prints a warning.
+ * The basic SMIv2 modules, which every MIB module imports, do not cause this problem, because Net-SNMP needs no files
+ * for them.
  *
  * @param name the name of the convention
  * @param hint the {@code DISPLAY-HINT} in SMIv2 syntax; empty if none is needed

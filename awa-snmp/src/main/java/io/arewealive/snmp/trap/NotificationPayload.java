@@ -104,8 +104,8 @@ final class NotificationPayload {
     }
 
     /**
-     * Returns the reason for the node's state. Returns an empty string for an online node, because the reason in the
-     * event then explains the preceding outage.
+     * Returns the reason for the node's state, as given in the event. Returns an empty string if the node is online.
+     * The event's reason then explains the outage that has just ended, not the current state.
      */
     private static String reason(Event event, View view) {
         boolean online = state(event, view) == AwaMib.number(NodeState.ONLINE);
@@ -189,11 +189,11 @@ final class NotificationPayload {
     }
 
     /**
-     * Returns a copy of the event that has the alert's subject. If the alert is raised, the copy also has the alert's
-     * severity.
+     * Returns a copy of the event with the alert's subject. If the event raises the alert, the copy also has the
+     * alert's severity.
      *
-     * <p>The event's own values can differ from the alert's. The event's severity is INFO if an earlier event has
-     * already announced the alert, and the event's subject may be the node that has the problem.
+     * <p>The event's own subject and severity can differ from the alert's. The event's subject may be the node that has
+     * the problem. The event's severity is INFO if an earlier event has already announced the alert.
      */
     private static Event asAlert(Event event, AlertDetails alert) {
         return new Event(

@@ -103,9 +103,11 @@ record NotificationSelector(Set<String> types) {
     }
 
     /**
-     * Returns the given notification if the event reports a state change, or reports a failure as the first known
-     * state. Returns empty for all other events. Also returns empty if the event has the detail {@code cause}, which
-     * explains why no alert is needed, for example because of maintenance.
+     * Returns the given notification if the event reports a state change of a service, or if the service's first known
+     * state is a failure. Returns empty for all other events.
+     *
+     * <p>An event with the detail {@code cause} never gets a notification. That detail gives a reason why no alert is
+     * needed, such as maintenance.
      */
     private static Optional<String> ofService(Event event, String notice) {
         return event.details().containsKey("code")

@@ -97,9 +97,9 @@ public record BackupDirectory(Path path) {
 
     /**
      * Returns the time from a backup until the next backup is due. The result is the cluster's age at the time of the
-     * backup, but at least {@link #MIN_EARLY_PAUSE} and never longer than {@code interval}. A new cluster is thus
-     * backed up each time its age has doubled. It needs frequent backups because it starts nearly empty and changes
-     * fast.
+     * backup, but at least {@link #MIN_EARLY_PAUSE} and at most {@code interval}. For example, a backup of a
+     * two-hour-old cluster is followed by another backup two hours later, even if {@code interval} is a day. A new
+     * cluster needs these frequent backups because it starts nearly empty and changes fast.
      */
     private static Duration pauseAfter(Instant backup, Duration interval, Instant bootstrap) {
         Duration age = Duration.between(bootstrap, backup);

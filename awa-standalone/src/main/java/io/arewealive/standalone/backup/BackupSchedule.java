@@ -95,8 +95,8 @@ final class BackupSchedule implements AutoCloseable {
 
     /**
      * Retries deleting the old backups that could not be deleted earlier, and returns the reason if the deletion fails
-     * again. This method runs between backups, so that the status reports the problem only while a backup still cannot
-     * be deleted.
+     * again. This method runs between backups, so that the problem disappears from the status without waiting for the
+     * next backup.
      */
     private Optional<String> deleteObsolete() {
         try {

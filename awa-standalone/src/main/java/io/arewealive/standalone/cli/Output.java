@@ -93,8 +93,9 @@ public final class Output extends PrintStream {
         }
 
         /**
-         * Returns true if the write failed because the reader closed the pipe. The exception message depends on the
-         * locale, so any failed write to a pipe counts. The only other possible cause is a full non-blocking pipe.
+         * Returns true if the write failed because the reader closed the pipe. The message "Broken pipe" may be
+         * translated, so any failed write to a pipe counts, with one exception. A write also fails if a non-blocking
+         * pipe is full, which is recognized by the word "temporarily" in the message.
          */
         boolean isClosedByReader(IOException why) {
             String message = String.valueOf(why.getMessage());

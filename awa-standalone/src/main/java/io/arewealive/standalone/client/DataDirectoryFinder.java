@@ -68,8 +68,10 @@ public final class DataDirectoryFinder {
 
     /**
      * Returns the data directory for a new server; the directory need not exist yet. If no directory is configured,
-     * returns the default directory, provided that the working directory already contains server settings or the
-     * default directory. If the working directory contains neither, the command fails.
+     * returns the default directory in the working directory.
+     *
+     * @throws CommandFailed if no directory is configured, and the working directory contains neither server settings
+     *     nor the default directory
      */
     public Path findNew(@Nullable Path option, Servers servers) {
         Optional<String> configured = findConfigured(option);

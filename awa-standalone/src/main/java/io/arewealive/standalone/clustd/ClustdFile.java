@@ -20,9 +20,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
- * Reads the unmodified {@code config.yml} of clustd's shell driver. It uses the section {@code script}, with
+ * Reads the unmodified {@code config.yml} of clustd's shell driver. This class uses the section {@code script}, with
  * {@code start}, {@code stop}, {@code shell}, {@code cwd} and {@code env}. The settings {@code host} and {@code secret}
- * are ignored, because a driver finds its server itself.
+ * are ignored, because a driver finds its AWA server without them.
  *
  * @param path the file; {@code cwd} is relative to its directory
  */

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>A connection that is idle between two calls is closed after a minute; the JDK would wait for two hours.
  *
- * <p>If the client is on this machine, the socket gives RMI a fake remote address instead of the client's address. The
- * RMI registry allows every local client to replace the registered object, so a local client could otherwise register
- * an object that collects passwords.
+ * <p>If the client is on this machine, the socket gives RMI a fake remote address, so that RMI treats the client as
+ * remote. The RMI registry allows every local client to replace the registered object. With its real address, a local
+ * client could register an object that collects passwords.
  */
 final class AcceptedSocket extends Socket {
 

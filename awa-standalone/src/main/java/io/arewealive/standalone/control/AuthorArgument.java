@@ -10,10 +10,11 @@ import javax.management.MBeanParameterInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the author argument to MBean calls that change something. The author is the authenticated role or user, followed
- * in parentheses by the author that the client specifies. Operations that record an author take it as their last
- * parameter. A call to a shorter overload is redirected to the full operation, with default values for the omitted
- * parameters.
+ * Adds the author argument to MBean calls that change something. The author is the authenticated role or user. If the
+ * client also specifies an author, that name follows in parentheses, as in {@code operator (alice)}.
+ *
+ * <p>Operations that record an author take it as their last parameter. A call to an overload without that parameter is
+ * redirected to the full operation, with default values for the omitted parameters.
  */
 record AuthorArgument(String user) {
 

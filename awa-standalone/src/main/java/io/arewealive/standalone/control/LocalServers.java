@@ -104,8 +104,8 @@ final class LocalServers {
     private static Optional<String> owner(Path process) {
         try {
             Files.readSymbolicLink(process.resolve("cwd"));
-            // The process is accessible, so missing permissions do not explain why its data directory was not found.
-            // The process is in a container, or is starting or exiting.
+            // This user can inspect the process, so there is no owner to report. The data directory was not found for
+            // another reason: the process is in a container, or is starting or exiting.
             return Optional.empty();
         } catch (AccessDeniedException e) {
             return user(process);

@@ -8,8 +8,8 @@ public final class ReadOnlyRefusal {
     private ReadOnlyRefusal() {}
 
     /**
-     * Returns the message of a refusal. JMX transmits only this text, and clients of other versions recognize the
-     * read-only user by the beginning of the text.
+     * Returns the message for a refused operation. Keep the beginning of the message stable. JMX transmits only the
+     * text, so clients of other versions match its beginning to recognize that the user is read-only.
      */
     static String text(String user, String operation) {
         return user + " may not " + operation;

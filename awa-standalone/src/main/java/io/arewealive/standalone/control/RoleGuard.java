@@ -32,9 +32,11 @@ import org.slf4j.LoggerFactory;
  * <p>No user can create or remove MBeans. An operator can use AWA's MBeans and the platform MBeans in the domain
  * {@code java.lang}. A monitor can read attributes, and can call AWA's operations that only return information.
  *
- * <p>The JVM's system properties and command line arguments are hidden, because they may contain secrets. JConsole and
- * VisualVM fail if they cannot read these attributes, or if the diagnostic command MBean exists but cannot be used. The
- * attribute values are therefore filtered instead of refused, and that MBean appears not to exist.
+ * <p>The JVM's system properties and command line arguments are hidden, because they may contain secrets. Their values
+ * are filtered instead of refused, because JConsole and VisualVM fail if they cannot read these attributes.
+ *
+ * <p>The diagnostic command MBean appears not to exist, because JConsole and VisualVM also fail if that MBean exists
+ * but cannot be used.
  */
 final class RoleGuard implements InvocationHandler {
 

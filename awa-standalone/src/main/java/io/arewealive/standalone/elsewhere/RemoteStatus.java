@@ -10,8 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Adapts another node's status for display on this host. Adds a problem that says where the status comes from, and adds
- * to each remedy where its commands must be run.
+ * Adapts another node's status for display on this host, whose own server does not respond. Adds a problem that names
+ * the node that supplied the status. If the remedy of a problem suggests commands, adds a note that says on which node
+ * to run them.
  */
 final class RemoteStatus {
 

@@ -8,8 +8,10 @@ import ch.qos.logback.core.spi.FilterReply;
 
 /**
  * Suppresses JGroups' internal messages below the error level, such as join timeouts and unknown addresses, because AWA
- * reports their consequences itself. The logger name does not identify these messages, because JGroups also logs under
- * the names of AWA's subclasses. The filter therefore recognizes AWA's own messages by their prefix.
+ * reports their consequences itself.
+ *
+ * <p>The filter recognizes AWA's own messages by their prefix, {@code node=}. It cannot use the logger name, because
+ * JGroups also logs under the names of AWA's subclasses.
  */
 final class LibraryFilter extends Filter<ILoggingEvent> {
 

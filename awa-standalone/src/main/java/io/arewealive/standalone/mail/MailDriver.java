@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sends an email when this node becomes leader. There is one email per leader change, because a new leader implies that
- * the previous leader has stepped down. If it is uncertain whether an email was accepted, the email is sent again with
- * the same message id, so that mail programs can recognize the duplicate.
+ * Sends an email when this node becomes leader. The previous leader sends no email, because the new leader's email
+ * implies that the previous leader has stepped down.
+ *
+ * <p>If it is uncertain whether the mail server accepted an email, the email is sent again with the same message id, so
+ * that mail programs can recognize the duplicate.
  */
 final class MailDriver implements Driver {
 

@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file in an empty data directory that passes an option to the first start of the packaged server, whose command line
- * is fixed. Unlike a setting, a marker is lost together with the data, so it cannot take effect a second time.
+ * A marker file that passes an option, such as {@code --first}, to the first start of the packaged server. The option
+ * cannot be passed directly, because the systemd service has a fixed command line.
+ *
+ * <p>The marker is created in the empty data directory. If the data is lost later, the marker is lost too. Unlike a
+ * setting, it therefore cannot take effect a second time.
  */
 public enum StartMarker {
     /** Makes the server bootstrap a cluster. */

@@ -3,8 +3,8 @@ package io.arewealive.standalone.text;
 import java.util.regex.Pattern;
 
 /**
- * Adds a note to a message from the cluster that says where to run the suggested commands. The note is needed on a host
- * whose own server is not running.
+ * Adds a note to a message from the cluster, to tell the user on which node to run the suggested commands. The note is
+ * needed if the server on this host is not running.
  */
 public final class CommandPlace {
 

@@ -79,8 +79,8 @@ record IcingaObjects(NagiosObjects objects) {
             lines.addAll(dependency(
                     "Host", "awa", "host.check_command == \"" + objects.command() + "\" && host.vars.awa_node"));
         }
-        // Give each object only one dependency. Icinga 2.12 and 2.13 treat multiple dependencies of an object as
-        // redundant.
+        // Give each host or service only one dependency. Icinga 2.12 and 2.13 treat multiple dependencies as a
+        // redundancy group, which fails only if all of the dependencies fail.
         lines.addAll(dependency(
                 "Service", "awa", "host.name == \"" + objects.clusterHost() + "\" && service.name == \"awa\""));
         if (!objects.checks().isEmpty()) {
@@ -90,9 +90,11 @@ record IcingaObjects(NagiosObjects objects) {
     }
 
     /**
-     * Returns the checks of services, jobs and packages, and a quorum check that sends no notifications. The other
-     * checks depend on the quorum check, which mutes them while there is no quorum. Their UNKNOWN state cannot be muted
-     * directly, because Icinga filters states per notification, not per service.
+     * Returns the checks of services, jobs and packages, and a quorum check that sends no notifications.
+     *
+     * <p>The other checks are UNKNOWN while there is no quorum. They depend on the quorum check, so that Icinga
+     * suppresses their notifications during that time. A filter for the UNKNOWN state cannot be used instead, because
+     * Icinga filters states per notification, not per service.
      */
     private List<String> objectChecks() {
         List<String> lines = new ArrayList<>(service(

@@ -53,7 +53,8 @@ final class Endpoints implements StatusHandler {
      * cluster does.
      */
     private Response page(Request request) {
-        // Read the local state before the status, so that the status is never older than the reported age.
+        // Read the local state first, because it contains the age of the status. In the opposite order, the status
+        // could be older than the age that the response reports.
         LocalState state = awa.localState();
         ClusterStatus status = awa.status();
         StatusPage.Rendered rendered = page.render(status, state);

@@ -8,8 +8,8 @@ import java.util.List;
  * Derives the health from the attributes of the {@code Cluster} MBean, by the same rules as
  * {@code io.arewealive.status.Health}.
  *
- * <p>The tab cannot use the {@code Health} MBean, because only one of the nodes of a cluster in a JVM provides that
- * MBean.
+ * <p>The tab cannot use the {@code Health} MBean. If several nodes of a cluster run in one JVM, only one of them
+ * provides that MBean.
  */
 final class HealthRules {
 

@@ -206,11 +206,11 @@ public final class AwaCluster implements BeforeAllCallback, BeforeEachCallback, 
 
     /**
      * Advances the wall clock of all nodes. Jobs that become due start at once, but this method does not wait for them.
-     * As after downtime, a job catches up on all the runs that it missed during the jump with a single run.
+     * If the jump skips several scheduled runs of a job, the job runs only once, as it does after downtime.
      *
-     * <p>If there is a quorum, the locks and leaderships of a killed node expire once the clock has passed the time of
-     * the kill plus their full duration. All other leases, failure detection and timeouts continue in real time, so
-     * running nodes lose no locks or leaderships.
+     * <p>If there is a quorum, advancing the clock also expires the locks and leaderships of a killed node. Each one
+     * expires once the clock has passed the time of the kill plus its full lease duration. All other leases, failure
+     * detection and timeouts continue in real time, so running nodes lose no locks or leaderships.
      *
      * @throws IllegalArgumentException if the time is negative
      */

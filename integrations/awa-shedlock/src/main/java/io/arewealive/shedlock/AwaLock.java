@@ -27,8 +27,10 @@ final class AwaLock extends AbstractSimpleLock {
 
     /**
      * Waits until the node has joined its cluster for the first time, and returns the configuration with its deadlines
-     * postponed by the time waited. Returns empty if the lock was held at some point during the wait, because a caller
-     * that had not waited would have found the lock taken and skipped its task.
+     * postponed by the time waited.
+     *
+     * <p>Returns empty if the lock was held at some point during the wait, so that ShedLock skips the task. Without the
+     * wait, the caller would have found the lock taken and would also have skipped the task.
      */
     static Optional<LockConfiguration> afterFirstJoin(Failover failover, LockConfiguration configuration) {
         long startNanos = System.nanoTime();

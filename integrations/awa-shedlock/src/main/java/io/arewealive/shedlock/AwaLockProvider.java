@@ -18,20 +18,21 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * as if another instance were running it. The cluster cannot decide if it has no quorum. It also cannot decide on a
  * lock of more than 24 h while any node runs a version that does not support such locks.
  *
- * <p>At startup, both variants {@linkplain Failover#awaitFirstJoin wait for the node to join its cluster}. That wait
+ * <p>At startup, both providers {@linkplain Failover#awaitFirstJoin wait for the node to join its cluster}. That wait
  * does not count toward {@code lockAtMostFor} or {@code lockAtLeastFor}. If another instance has held the lock during
  * the wait, the result is empty.
  *
- * <p>A name that {@link Failover#isName} rejects is shortened and gets a hash. A {@code lockAtMostFor} below 1 s counts
- * as 1 s; more than 100 years causes an {@link IllegalArgumentException}.
+ * <p>If {@link Failover#isName} rejects a lock name, the provider uses a shortened name with a hash instead. A
+ * {@code lockAtMostFor} below 1 s counts as 1 s; more than 100 years causes an {@link IllegalArgumentException}.
  *
  * @param failover the result of {@code awa.failover()}
  */
 public record AwaLockProvider(Failover failover) implements ExtensibleLockProvider {
 
     /**
-     * Returns a provider that throws ShedLock's {@code LockException} if the cluster cannot decide, as ShedLock's JDBC
-     * provider does when its database is down. An empty result then always means that the lock was held elsewhere.
+     * Returns a provider that throws ShedLock's {@code LockException} if the cluster cannot decide whether to grant a
+     * lock, for example without a quorum. ShedLock's JDBC provider does the same when its database is down. With this
+     * provider, an empty result always means that the lock was held elsewhere.
      *
      * @param failover the result of {@code awa.failover()}
      */

@@ -90,8 +90,9 @@ final class ActiveTasks {
     }
 
     /**
-     * Registers the annotated methods of a singleton bean that is created late. The actual class of a lazy bean may
-     * have more annotated methods than its declared type.
+     * Registers the annotated methods of a singleton bean that is created after the application is ready, such as a
+     * lazy bean. Until then, only the bean's declared type was known, and the actual class may have more annotated
+     * methods.
      */
     void created(String name, Object bean) {
         if (!ScopedProxyUtils.isScopedTarget(name)
@@ -165,9 +166,11 @@ final class ActiveTasks {
     }
 
     /**
-     * Begins the shutdown: interrupts the leader tasks, and prevents new job runs. A running call of a
-     * {@link LeaderOnly} method keeps its leadership, so that no other instance starts the same work in the meantime. A
-     * leader task that shares such a leadership is interrupted after those calls have returned.
+     * Begins the shutdown: interrupts the leader tasks, and prevents new job runs.
+     *
+     * <p>This instance keeps a leadership while one of its {@link LeaderOnly} calls is running, so that no other
+     * instance starts the same work in the meantime. A leader task that uses the same leadership is interrupted only
+     * after those calls have returned.
      *
      * @return a future that completes when all calls have returned
      */
@@ -186,9 +189,9 @@ final class ActiveTasks {
     }
 
     /**
-     * Withdraws this instance's candidacies, so that another instance takes over the {@link LeaderOnly} calls. Spring's
-     * scheduler has already stopped on this instance. A {@code LeaderOnly} leadership is kept if this instance is its
-     * only candidate, because tasks that are still finishing may need it.
+     * Withdraws this instance from its leader elections. Spring's scheduler has already stopped here, so another
+     * instance must take over the {@link LeaderOnly} calls. If this instance is the only candidate for a
+     * {@code LeaderOnly} leadership, it keeps that leadership, because tasks that are still finishing may need it.
      */
     private void handOver() {
         endCandidacies(whileLeader);
@@ -211,9 +214,9 @@ final class ActiveTasks {
      * that has a leader task, even if {@link LeaderOnly} methods share that leadership. Afterward, this object closes
      * no more leaderships.
      *
-     * <p>A leadership that only {@code LeaderOnly} methods use may still be open, because a call from before the stop
-     * may still be running. The new {@code ActiveTasks} then receives the same {@link Leadership}, so this object must
-     * not close it when the call returns.
+     * <p>A {@code LeaderOnly} call from before the restart may still be running. Its leadership then stays open, unless
+     * it has a leader task, and the new {@code ActiveTasks} receives the same {@link Leadership} object. This object
+     * must therefore not close that leadership when the old call returns.
      */
     synchronized void replace() {
         endCandidacies(whileLeader);
@@ -269,9 +272,9 @@ final class ActiveTasks {
         Leadership leadership = leadership(name);
         Duration stopTimeout = phaseTimeout(environment);
         leadership.setStopTimeout(stopTimeout);
-        // Delay a handover of this leadership until its running @LeaderOnly calls have returned, but no longer than the
-        // stop timeout. A leader task can cause a handover at any time. The next leader must not call a @LeaderOnly
-        // method while a call is still running on this instance.
+        // When this instance gives up the leadership, wait for the running @LeaderOnly calls that use it, at most for
+        // the stop timeout. Otherwise the next leader could call a @LeaderOnly method while a call is still running
+        // here. A leader task can cause such a handover at any time.
         leadership.addListener((isLeader, token) -> {
             if (!isLeader) {
                 leaderCalls.awaitEnd(name, stopTimeout);

@@ -80,8 +80,9 @@ final class AotStartup implements BeanFactoryPostProcessor {
     }
 
     /**
-     * Replaces the node bean with a lazy, idle node that is injected only into required dependencies. The application
-     * was built with the node enabled, so some of its beans may require a node.
+     * Replaces the node bean with an idle node, which joins no cluster and does no work. The bean cannot simply be
+     * removed: the application was built with the node enabled, so some of its beans may require a node. The idle node
+     * is created lazily, and is injected only into required dependencies.
      */
     private void disableNode(DefaultListableBeanFactory beans, ConfigurableEnvironment environment) {
         if (!remove(AwaAutoConfiguration.NODE_BEAN, beans)) {

@@ -55,8 +55,8 @@ final class NodeStarter {
         if (launch == Launch.TRAINING) {
             return startIdle();
         }
-        // If a test context has customizers, treat it as TEST_CODE, so that the node uses the DataSource. This is
-        // needed because a customizer may rely on the database.
+        // Treat a TEST_CONTEXT with customizers as TEST_CODE, because a customizer may rely on the database. By
+        // default, a node uses the DataSource in TEST_CODE, but not in a TEST_CONTEXT.
         AwaBuilder builder =
                 builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
         if (launch == Launch.APPLICATION) {
@@ -136,8 +136,8 @@ final class NodeStarter {
             leaveNoTraces(builder);
         }
         if (launch == Launch.TRAINING) {
-            // Do not configure how the node bootstraps or joins a cluster. The node then loads its classes but does no
-            // work.
+            // Return without the settings for bootstrapping or joining a cluster. The node then loads its classes, as a
+            // training run requires, but does no work.
             return builder;
         }
         chooseCluster(builder.failFast(), launch);

@@ -58,8 +58,8 @@ final class ReadyWait {
     private void watch() {
         try {
             while (!ended.await(USUAL_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-                // Report only with a quorum. Without a quorum no method could run anyway, and an ApplicationRunner may
-                // be waiting for a lock.
+                // Report the delay only if there is a quorum. Without a quorum, no annotated method could run anyway.
+                // The missing quorum may even cause the delay, if an ApplicationRunner is waiting for a lock.
                 if (awa.status().quorum()) {
                     reportUntilEnd();
                     return;

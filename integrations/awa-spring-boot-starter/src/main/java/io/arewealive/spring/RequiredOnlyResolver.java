@@ -11,8 +11,9 @@ import org.springframework.beans.factory.support.AutowireCandidateResolver;
 record RequiredOnlyResolver(AutowireCandidateResolver delegate, String beanName) implements AutowireCandidateResolver {
 
     /**
-     * Hides the bean from optional dependencies and from fallback matches. If a search finds nothing, Spring repeats it
-     * with a fallback descriptor, which does not record that the dependency is optional.
+     * Hides the bean from optional dependencies and from fallback matches. If a search finds no bean, Spring repeats
+     * the search with a fallback descriptor. That descriptor does not record that the dependency is optional, so the
+     * second search would otherwise inject the bean into an optional dependency.
      */
     @Override
     public boolean isAutowireCandidate(BeanDefinitionHolder bean, DependencyDescriptor descriptor) {

@@ -23,9 +23,11 @@ import java.util.concurrent.ExecutionException;
  */
 final class SkippedCalls {
     /**
-     * The request topic on which every instance with {@link LeaderOnly} methods answers. Each method also has its own
-     * topic. If the leader refuses a request on a method's topic, this class asks again on this general topic. An
-     * answer means that the leader lacks the method. No answer means that the leader may run an earlier AWA version.
+     * The general request topic, on which every instance with {@link LeaderOnly} methods answers. Each method also has
+     * its own topic.
+     *
+     * <p>If the leader refuses a request on a method's topic, this class asks again on the general topic to find out
+     * why. If the leader answers there, it lacks the method. If it does not answer, it may run an earlier AWA version.
      */
     private static final String TOPIC = "awa.leader-only";
 
@@ -188,9 +190,9 @@ final class SkippedCalls {
         }
 
         /**
-         * Returns a problem if the leader lacks the method or has never executed it. The second case is reported only
-         * after two skipped calls, because with a fixed rate the leader's own call can come a whole period after the
-         * first skipped call.
+         * Returns a problem if the leader lacks the method or has never executed it. A method that was never executed
+         * is reported only after this instance has skipped two calls. One skipped call is not enough: with a fixed
+         * rate, the leader's own call can come a whole period later.
          */
         private Optional<Problem> problem() {
             return unconfirmed().flatMap(now -> switch (now.execution()) {

@@ -84,8 +84,8 @@ final class TaskLifecycle
 
     @Override
     public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
-        // The ready events of child contexts also arrive here. Ignore them if Spring Boot has started this context. If
-        // Spring Boot has not started it, accept them, because this context then gets no ready event of its own.
+        // Ignore the ready event of a child context if Spring Boot has started this context, which then gets its own
+        // ready event. A context that Spring Boot has not started gets no ready event, so it uses the child's event.
         if (!event.getApplicationContext().getBeanFactory().equals(beans)
                 && beans.containsSingleton("springApplicationArguments")) {
             return;

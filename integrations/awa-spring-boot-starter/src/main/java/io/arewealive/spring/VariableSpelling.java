@@ -70,9 +70,13 @@ final class VariableSpelling {
     }
 
     /**
-     * Returns the variable names that could set a key. A fixed key has one name. The key of a setting family contains a
-     * placeholder, so one name is returned for each way to fill it in. The placeholder is replaced with each sequence
-     * of consecutive words in {@code written}, excluding the first two words and the last word.
+     * Returns the correctly spelled variable names for a key, which the caller compares with {@code written}, the
+     * variable that the user has set. A key without a placeholder has exactly one variable name.
+     *
+     * <p>In a key such as {@code awa.services.NAME.timeout}, the user chooses the {@code NAME} part, so this method
+     * guesses that part from {@code written}. It omits the first two words and the last word, and returns one variable
+     * name for each run of consecutive words in the rest. For {@code AWA_SERVICES_MY_DB_TIMOUT}, it replaces
+     * {@code NAME} with {@code MY}, {@code MY_DB} and {@code DB}.
      */
     private static List<String> candidates(String key, String written) {
         if (!key.contains(SettingNames.PLACEHOLDER)) {

@@ -108,8 +108,9 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Advances the clock by this duration. The clock pauses at each scheduled run and at each lease or lock expiration,
-     * in chronological order. At a scheduled run, it continues once the job has finished.
+     * Advances the clock by this duration. On the way, the clock stops at each scheduled job run and at each lease or
+     * lock expiration, in chronological order. After starting a job, this method waits for the job to finish before it
+     * advances the clock further.
      *
      * @throws IllegalArgumentException if the time is negative
      */

@@ -38,9 +38,9 @@ final class InMemoryJob {
             Map.of(InMemoryAwa.ID, new JobSnapshot.Member(InMemoryAwa.NODE, NodeState.ONLINE, false));
 
     /**
-     * How far the simulated monotonic time advances on each evaluation while the job is not running. This step is
-     * needed because {@link ScheduleRules} pauses after a write, and the pause would never end while the manual clock
-     * stands still.
+     * How far the simulated monotonic time advances each time the schedule is evaluated while the job is not running.
+     * {@link ScheduleRules} waits for some time to pass after each write. Without this step, that wait would never
+     * finish while the manual clock stands still.
      */
     private static final Duration EVALUATION_TIME = Duration.ofMillis(250);
 

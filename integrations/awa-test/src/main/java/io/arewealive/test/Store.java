@@ -88,8 +88,8 @@ final class Store {
     }
 
     /**
-     * Called when the quorum returns. Expires the overdue locks, and restarts every lease that does not belong to a
-     * lock with its full duration.
+     * Called when the quorum returns. Expires the locks that are overdue. Every lease that does not belong to a lock
+     * starts again with its full duration.
      */
     void resume() {
         new TreeMap<>(timers).forEach((lease, timer) -> {

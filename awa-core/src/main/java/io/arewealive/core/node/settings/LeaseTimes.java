@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Provides the lease timing, which follows the cluster-wide settings. The timing is lengthened if this node has chosen
- * a "long lease", because it has too little CPU time to renew the configured lease reliably. Thread-safe.
+ * Provides this node's lease timing, normally from the lease duration in the cluster-wide settings. Thread-safe.
  *
- * <p>There is one exception, which keeps an upgrade from shortening the lease. If all cluster-wide settings have their
- * defaults, a node with an older AWA version uses the lease from its own configuration. This node does the same until
- * {@link SettingsAdoption} has compared the configurations of the nodes.
+ * <p>A node with too little CPU time cannot renew its leases reliably, and may switch to a longer duration, called a
+ * "long lease". This class then returns the timing for the long lease.
+ *
+ * <p>If all cluster-wide settings have their defaults, this class may use the lease duration from this node's own
+ * configuration instead; see {@link #usesOwnLease}. Older AWA versions use the node's own duration in that case, so
+ * switching to the cluster's default could shorten the lease during an upgrade. The node's own duration applies only
+ * until {@link SettingsAdoption} has compared the configurations of all nodes.
  */
 public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 

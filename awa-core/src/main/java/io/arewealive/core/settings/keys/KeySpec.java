@@ -88,8 +88,9 @@ public record KeySpec<T>(
     }
 
     /**
-     * Returns the key that an environment variable sets; empty if the variable does not match this specification. In a
-     * family, the {@code NAME} part is converted to lowercase.
+     * Returns the key that an environment variable sets; empty if the variable does not match this specification. For a
+     * family of settings, the part of the variable that matches {@code NAME} is converted to lowercase. For example,
+     * {@code AWA_SERVICES_DB_URL} sets {@code awa.services.db.url}.
      */
     Optional<String> keyOfVariable(String variable) {
         if (!isFamily()) {

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Wraps the settings of a component, and records which settings the component reads while it is created. An unread
- * setting has no effect on this component, even if other components of the same family use it.
+ * Wraps the settings of a component, such as a probe, and records which settings the component reads while it is
+ * created. A setting that was not read has no effect on this component. The setting may still be valid for other
+ * components of the same family, such as other kinds of probe.
  */
 public final class ReadSettings implements PartSettings {
 

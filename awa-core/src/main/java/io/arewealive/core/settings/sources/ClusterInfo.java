@@ -109,8 +109,8 @@ public final class ClusterInfo {
     }
 
     /**
-     * Decodes the file. Also accepts UTF-16 without a byte order mark, as JSON parsers do, and tolerates other
-     * encodings in members that are ignored.
+     * Decodes the file, which should be in UTF-8. UTF-16 is also accepted, even without a byte order mark, as in other
+     * JSON parsers. Text in any other encoding is tolerated in the JSON members that this class ignores.
      */
     private String decode(byte[] bytes) {
         if (SmallFile.isText(bytes)) {

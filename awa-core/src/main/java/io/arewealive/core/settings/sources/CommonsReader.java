@@ -70,9 +70,12 @@ final class CommonsReader {
     }
 
     /**
-     * Adds a configuration to the list of sources. A {@code CompositeConfiguration} is split into its parts, so that
-     * messages can name the part, and so that the first part wins even if the parts spell a key differently. A subclass
-     * is read as a whole, because it may change the values of its parts.
+     * Adds a configuration to the list of sources. Each part of a {@code CompositeConfiguration} is added as a separate
+     * source. Messages can then name the part, and the first part takes precedence even if the parts spell a key
+     * differently.
+     *
+     * <p>A subclass of {@code CompositeConfiguration} is added as one source, because the subclass may change the
+     * values of its parts.
      */
     private void addSources(ImmutableConfiguration configuration, List<HostSource> sources) {
         if (configuration.getClass().equals(CompositeConfiguration.class)) {

@@ -63,7 +63,8 @@ record HostSource(String name, Map<String, List<String>> values, List<String> ot
                 origins.put(key, key.equals(written) ? name : origin(written));
             }
         });
-        // An XML element without children, such as <snmp/>, appears as a key with an empty value.
+        // Drop unknown keys that have no value. An XML element without children, such as <snmp/>, appears as such a
+        // key.
         byKey.entrySet()
                 .removeIf(each -> Catalogue.find(each.getKey()).isEmpty()
                         && each.getValue().stream().allMatch(String::isBlank));

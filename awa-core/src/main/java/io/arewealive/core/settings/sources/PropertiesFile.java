@@ -104,9 +104,9 @@ final class PropertiesFile {
     /**
      * Returns true if a key is set more than once, and adds a warning in that case. The caller then ignores the key.
      *
-     * <p>This method is called only if the file never uses the key's normal spelling, but only alternatives such as
-     * {@code AWA_NODE_NAME}. Earlier versions ignored all lines with alternative spellings. A duplicate is therefore
-     * not an error, so that files written for those versions remain valid.
+     * <p>This method is called only for keys that the file sets solely in alternative spellings, such as
+     * {@code AWA_NODE_NAME} for {@code awa.node.name}. Earlier versions ignored such lines, so an existing file may
+     * contain duplicates. A duplicate causes a warning instead of an error, so that such a file remains valid.
      */
     private boolean isAmbiguous(String key, Map<String, List<String>> texts, Map<String, String> places) {
         boolean isRepeated = texts.getOrDefault(key, List.of()).size() > 1;

@@ -50,8 +50,8 @@ public final class SecretFiles {
                     problems.error(use.key(), use.origin(), describeProblem(file, attributes.permissions(), owner));
                 }
             } catch (UnsupportedOperationException | IOException e) {
-                // The file system has no POSIX permissions, or the file is missing, which is reported when the file is
-                // read.
+                // Skip the check. Either the file system has no POSIX permissions, or the file is missing. A missing
+                // file is reported when it is read.
             }
         });
     }

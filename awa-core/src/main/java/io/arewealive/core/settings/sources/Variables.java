@@ -122,8 +122,8 @@ final class Variables {
         private static final long serialVersionUID = 1;
 
         /**
-         * True if the variable refers to a file, an environment variable or a system property. The name of such a
-         * variable is not part of a secret, so messages may show it.
+         * True if the variable refers to a file, an environment variable or a system property. Messages may show the
+         * name of such a variable, because the name cannot be a fragment of a secret.
          */
         private final boolean isExternal;
 

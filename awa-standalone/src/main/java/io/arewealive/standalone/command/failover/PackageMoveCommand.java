@@ -94,11 +94,11 @@ final class PackageMoveCommand extends PackageChangeCommand {
     }
 
     /**
-     * Cancels a move. A move binds the package to the target node, so this method restores the previous binding. It
-     * also restores any previous ban that kept the package off the target node.
+     * Cancels a move. A move binds (pins) the package to the target node, so this method restores the previous binding.
+     * If the package was banned from the target node before the move, the ban is restored too.
      *
-     * <p>Restoring a binding is itself a move, which may be refused. The package is therefore unbound first, so that it
-     * does not stay bound to the target after a refusal.
+     * <p>The package is unbound from the target first. Restoring the previous binding is itself a move, and may be
+     * refused. Without the first step, the package would then stay bound to the target.
      */
     private void cancel(Server server, DesiredPackageState previous, String target, Duration timeout) {
         if (KnownPackages.boundElsewhere(server, name(), target).isPresent()) {

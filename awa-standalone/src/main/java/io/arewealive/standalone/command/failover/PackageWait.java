@@ -52,8 +52,9 @@ final class PackageWait {
     }
 
     /**
-     * Returns true if the wait has timed out. If the package may stop slowly and is still halting, the timeout becomes
-     * the original timeout plus {@code elapsed}. This extension is at most {@link SlowStop#LIMIT}.
+     * Returns true if the wait has timed out. If the package may have a {@link SlowStop}, the time that passes while
+     * the package is halting does not count: each call in that state sets the timeout to the original timeout plus
+     * {@code elapsed}. The extension is at most {@link SlowStop#LIMIT}.
      */
     boolean isOver(PackageState state, Duration elapsed) {
         if (mayStopSlowly && state == PackageState.HALTING && elapsed.compareTo(SlowStop.LIMIT) < 0) {

@@ -96,8 +96,8 @@ public final class ScriptVariables {
     }
 
     /**
-     * Validates the resources, and removes their entries from the settings. Time limits that the file does not set are
-     * filled in with the limits that the resource agents recommend.
+     * Validates the package's resources, and removes the resource definitions from {@code settings}. If the control
+     * file sets no time limit for an action, uses the limit that the resource agents recommend.
      */
     private void inspect(List<Resource> resources) {
         try (var programs = new ToolPrograms(System::nanoTime, InstantSource.system())) {

@@ -44,9 +44,10 @@ record ServerPackages(Server server) {
     }
 
     /**
-     * Applies a change. If the server is too old to apply the change, this class writes the records itself. A forced
-     * change fails instead. The user must make it with the {@code awa} command of the server's own version, because
-     * only that version knows what its records mean.
+     * Applies a change. If the server is too old to apply the change, this class writes the package's records itself.
+     *
+     * <p>A forced change fails on such a server. The user must repeat the change with an {@code awa} command of the
+     * same version as the server, because only that version knows what the server's records mean.
      */
     Outcome change(CommandId id, PackageChange change, Duration timeout) {
         try {

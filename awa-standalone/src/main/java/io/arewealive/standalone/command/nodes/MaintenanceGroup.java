@@ -122,8 +122,9 @@ public final class MaintenanceGroup extends Group {
         }
 
         /**
-         * Reports that the maintenance window is turned off. The message does not claim that the subject has left
-         * maintenance. A node and the cluster have independent windows, so the other window may still be active.
+         * Reports that this maintenance window is turned off. The message does not claim that the subject has left
+         * maintenance, because another window may still apply. For example, a node stays in maintenance while the
+         * cluster-wide window is active.
          */
         @Override
         String result(String subject) {

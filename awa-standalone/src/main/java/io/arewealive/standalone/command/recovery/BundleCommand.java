@@ -104,7 +104,8 @@ public final class BundleCommand implements Callable<Integer> {
 
     /**
      * Returns a function that masks the secrets found in the local settings. If the settings are invalid, the function
-     * masks nothing; a server has already masked its own output.
+     * masks nothing. Text that comes from a server is still masked in that case, because the server masks its own
+     * output.
      */
     private UnaryOperator<String> masking() {
         try {

@@ -15,13 +15,13 @@ import java.util.function.Predicate;
  * <p>The serial collector shrinks the heap only during a full collection, which may never happen on an idle server.
  * This class therefore requests full collections.
  *
- * <p>The launch script makes the heap grow in large steps. Otherwise startup, or a join that fetches many changes,
- * would cause one full collection after another. On its first run, this class changes those JVM options so that the
- * heap keeps little free memory.
+ * <p>The launch script sets JVM options that make the heap grow in large steps. Without these options, startup or a
+ * join that fetches many changes would cause one full collection after another. On its first run, this class changes
+ * the options so that the heap keeps little free memory.
  *
  * <p>A full collection stops all threads. On an overloaded machine, the pause can last long enough for the node to lose
- * its leases, so the collection is postponed until the process gets enough CPU time. In a container with a CPU limit
- * that may never happen, so a longer pause is accepted after five minutes.
+ * its leases. The collection is therefore postponed until the process gets enough CPU time. A process in a container
+ * with a CPU limit may never get enough, so this class accepts a longer pause after five minutes.
  */
 final class MemoryTrimmer implements AutoCloseable {
 

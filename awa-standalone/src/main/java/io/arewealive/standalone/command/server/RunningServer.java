@@ -218,8 +218,9 @@ final class RunningServer {
     }
 
     /**
-     * Returns the steps that make this server reachable from other hosts. A joining server is not told to run
-     * {@code awa init} itself, because that would create the keys of another cluster.
+     * Returns the instructions that tell the operator how to make this server reachable from other hosts. For a joining
+     * server, the instructions say to run {@code awa init} on the first server. Running that command on the joining
+     * server would create keys for a separate cluster.
      */
     private String stepsToOtherHosts() {
         if (!setting("awa.security.keystore").isEmpty()) {

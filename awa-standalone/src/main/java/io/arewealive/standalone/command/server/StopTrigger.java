@@ -91,8 +91,8 @@ public final class StopTrigger {
         try {
             boolean inTime = done.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     || done.await(extraTime.toMillis(), TimeUnit.MILLISECONDS);
-            // If the server is still starting, exit as for a clean stop even after the timeout. Startup can be aborted
-            // at any point, because no client depends on the server yet.
+            // Exit with success if the stop finished in time. Also exit with success after a timeout if the server is
+            // still starting. Startup can be aborted at any point, because no client depends on the server yet.
             if (inTime || !isServing) {
                 Runtime.getRuntime().halt(Exit.DONE);
             }

@@ -79,8 +79,9 @@ final class NewServerOptions {
 
     InitRequest request(
             Shell shell, Optional<Path> from, boolean renew, Optional<String> cluster, Optional<String> join) {
-        // Take the defaults from cluster_info.json. The node.properties that this command writes will override that
-        // file, so other defaults could change the node's name or address by accident.
+        // Take the default name and address from cluster_info.json. This command writes node.properties, which
+        // overrides cluster_info.json. With any other defaults, the command could change the node's name or address by
+        // accident.
         Path files = shell.sources().get().workingDirectory().resolve(directory(shell));
         Map<String, String> known =
                 renew || Files.exists(files.resolve("node.properties")) ? Map.of() : ClusterInfo.settingsIn(files);

@@ -37,8 +37,8 @@ public final class RehearseCommand extends StatusQueryCommand {
     private boolean isZone;
 
     /**
-     * The simulated loss of a node or zone. {@code canWrite} is true if writes would continue, provided that everything
-     * in {@code dependsOn} survives.
+     * The simulated loss of a node or zone. {@code canWrite} is true if the cluster could still accept writes after the
+     * loss. That result assumes that nothing listed in {@code dependsOn} fails too.
      */
     private record Loss(String kind, String name, List<String> nodes, boolean canWrite, List<String> dependsOn) {}
 
@@ -112,8 +112,9 @@ public final class RehearseCommand extends StatusQueryCommand {
         if (next.filter(loss.nodes()::contains).isEmpty()) {
             return next.stream().toList();
         }
-        // A package that moves together with another package has no candidates of its own, so list all remaining nodes.
-        // The output has a separate entry for the other package.
+        // If the predicted successor is not a candidate, this is a package that moves together with another package and
+        // has no candidates of its own. List all remaining nodes in that case. The output has a separate entry for the
+        // other package.
         boolean followsGroup = !leadership.candidates().contains(next.orElseThrow());
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE && node.role() != Role.WITNESS)
@@ -164,7 +165,8 @@ public final class RehearseCommand extends StatusQueryCommand {
 
     /**
      * Returns true if the cluster has two voters and a working tie-breaker, so that either voter can be lost. The
-     * status would contain a problem if the tie-breaker were missing or not working.
+     * tie-breaker is assumed to work if the status has no problem with the subject {@code cluster} or {@code witness}.
+     * A missing or failed tie-breaker would cause such a problem.
      */
     private static boolean hasTieBreaker(ClusterStatus status) {
         return status.voters().size() == 2

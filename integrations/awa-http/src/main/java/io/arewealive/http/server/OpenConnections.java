@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Enforces the {@link ConnectionLimits}. A new connection is never refused. At the connection limit, an existing
- * connection is closed instead. It is taken from the client address with the most connections, and is the one that has
- * gone longest without a response. Slow clients therefore evict only their own connections. Thread-safe.
+ * Enforces the {@link ConnectionLimits}. Thread-safe.
+ *
+ * <p>A new connection is never refused. At the connection limit, this class closes an existing connection instead. It
+ * selects the client address with the most connections, and closes that client's connection that has gone longest
+ * without a response. Slow clients therefore evict only their own connections.
  */
 final class OpenConnections {
 
