@@ -44,8 +44,9 @@ class LinksIT {
     private static List<Path> pages(Path root) throws IOException {
         try (Stream<Path> top = Files.list(root);
                 Stream<Path> docs = Files.walk(root.resolve("docs"));
-                Stream<Path> samples = Files.walk(root.resolve("samples"), 2);
-                Stream<Path> testing = Files.list(root.resolve("testing"))) {
+                Stream<Path> samples = Files.walk(root.resolve("samples"), 2)) {
+            // The distribution does not contain this page.
+            Stream<Path> testing = Stream.of(root.resolve("testing/README.md")).filter(Files::exists);
             return Stream.of(top, docs, samples, testing)
                     .flatMap(files -> files)
                     .filter(file -> file.toString().endsWith(".md"))
