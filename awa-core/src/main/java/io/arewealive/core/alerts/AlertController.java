@@ -36,15 +36,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs the alerting rules on one node. The controller has no thread of its own: one caller at a time calls {@link
- * #evaluate} once per {@link #INTERVAL}, and {@link #deliver} when a wake-up is requested.
+ * Runs the alerting rules on one node. The controller has no thread of its own: one caller at a time calls
+ * {@link #evaluate} once per {@link #INTERVAL}, and {@link #deliver} when a wake-up is requested.
  *
- * <p>Each node stores the problems that only it knows. The {@link AlertWriter} node merges those problems with its own
- * view into the alert log, and publishes an event each time an alert is raised or cleared. Nodes that have a receiver
- * deliver notifications from that log and those events.
+ * <p>Each node stores the problems that no other node can observe. One node, the {@link AlertWriter}, combines these
+ * stored problems with the problems that it observes itself. The writer updates the alert log, and publishes an event
+ * each time an alert is raised or cleared. Nodes that have a receiver deliver notifications based on the alert log and
+ * the events.
  *
- * <p>A problem must last for its hold time before it raises an alert. Every node times the problems that it observes,
- * so that the hold times continue when another node becomes the writer.
+ * <p>A problem raises an alert only after it has lasted for a minimum time, called the hold time. Every node measures
+ * how long its observed problems have lasted, so that the hold times do not start over when another node becomes the
+ * writer.
  */
 public final class AlertController {
     public static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -117,8 +119,8 @@ public final class AlertController {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
         } else if (!WriteFailures.isDelayed(status)) {
-            // Update the alerts only if writes are not delayed. During a delay, the status omits the problems of
-            // exclusive work such as jobs and packages, although these problems may still exist.
+            // Skip the update of the alerts while writes are delayed. During such a delay, the status omits the
+            // problems of jobs, packages and other exclusive work, although these problems may still exist.
             storeOwnReports(records.get(), status, now);
             track(records.get(), status, now);
         }
@@ -139,11 +141,11 @@ public final class AlertController {
 
     /**
      * Evaluates alerts on a node that is about to leave the cluster. Normally a node only stores reports of its own
-     * problems, and the {@link AlertWriter} raises the alerts. A leaving node raises these alerts itself, because its
-     * stored reports may be deleted together with its node table entry.
+     * problems, and the {@link AlertWriter} raises the alerts for these reports. A leaving node raises these alerts
+     * itself, because its stored reports may be deleted together with its node table entry.
      *
-     * @return true if a write or a message is pending; the caller should then call this method again when that has
-     *     completed
+     * @return true if a write or a message is pending; the caller should then call this method again when the write or
+     *     the message has completed
      */
     public boolean evaluateBeforeLeaving() {
         isLeaving = true;

@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 final class AlertWrites {
 
     /**
-     * The time since which each unused delivery position has been unused, by record key. A position is unused if no
-     * node has its receiver. Unused positions are deleted only after a delay, so that they survive a deployment that
+     * The time when each delivery position became unused, by record key. A position is unused if no node has the
+     * position's receiver. Unused positions are deleted only after a delay, so that they survive a deployment that
      * stops all instances first.
      */
     private Map<String, Long> unusedSinceNanos = new HashMap<>();

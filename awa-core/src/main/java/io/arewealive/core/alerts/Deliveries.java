@@ -72,8 +72,9 @@ final class Deliveries {
             boolean isLeaving) {
         transmissions.handleResults();
         current = receivers;
-        // Forget the state of a removed receiver, unless the receiver has an unresolved alert. For example, the SNMP
-        // agent closes before the node does, but the node must still save the agent's unresolved alert.
+        // Discard the state of a removed receiver, unless the receiver was sent an alert that is still unresolved. For
+        // example, the SNMP agent closes before the node does, but the node must still save the agent's unresolved
+        // alert.
         states.entrySet()
                 .removeIf(each -> !receivers.contains(each.getKey())
                         && each.getValue().unresolved().isEmpty());
@@ -124,9 +125,9 @@ final class Deliveries {
     }
 
     /**
-     * If the notice is a summary, adds the open alerts from this node's copy of the alert log. A summary replaces
-     * everything that the receiver knows. Even a summary of {@link DirectAlerts}, which are not stored, must therefore
-     * list the stored alerts too.
+     * If the notice is a summary, adds the open alerts from this node's copy of the alert log. A summary must be
+     * complete, because the receiver replaces all the alerts that it knows with the alerts in the summary. This also
+     * applies to a summary of {@link DirectAlerts}, which are not in the alert log.
      */
     private Notice withAllOpen(Notice notice, AlertReceiver receiver) {
         if (!(notice instanceof Notice.Summary summary) || receiver.events().isPresent()) {
@@ -156,9 +157,10 @@ final class Deliveries {
     }
 
     /**
-     * Returns the receiver's backlog and stored position. The result is empty if no position is stored. It is also
-     * empty if the position is ahead of the events in {@code snapshot}, which can happen because {@code records} may be
-     * newer than {@code snapshot}.
+     * Returns the receiver's backlog and stored delivery position; empty if no position is stored.
+     *
+     * <p>The result is also empty if the position is ahead of the events in {@code snapshot}. This can happen because
+     * the position is read from {@code records}, which may be newer than {@code snapshot}.
      */
     private static Optional<ReceiverState.Stored> stored(
             AlertReceiver receiver, NodeSnapshot snapshot, RecordSnapshot records, int rank) {

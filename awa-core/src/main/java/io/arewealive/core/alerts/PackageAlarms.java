@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Handles the alerts for failover packages that no node is running. Computes the changes of the package records, and
- * the package events, that accompany these alerts.
+ * Handles the alerts for failover packages that no node is running. For each such alert, computes the update of the
+ * package's record and the package event to publish.
  */
 record PackageAlarms(RecordSnapshot records, ClusterStatus status, ObservedProblems now) {
 

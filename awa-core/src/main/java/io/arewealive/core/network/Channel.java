@@ -54,10 +54,12 @@ public interface Channel extends AutoCloseable {
     void setSuspectedNodes(Set<NodeId> nodes);
 
     /**
-     * Sets the addresses from the node table, in the form {@code host:port}. From then on, nodes are reached at these
-     * addresses without a common JGroups view. Has no effect on a channel that the application supplied.
+     * Sets the addresses from the node table, in the form {@code host:port}. From then on, this node reaches other
+     * nodes at these addresses even if they are not in its JGroups view. Has no effect on a channel that the
+     * application supplied.
      *
-     * @param addresses includes this node only if the address in its row differs from its actual address
+     * @param addresses includes this node only if the node table lists an address for this node that differs from its
+     *     actual address
      * @param suspendsView whether this node stays in a view by itself and closes idle connections
      */
     void setMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView);

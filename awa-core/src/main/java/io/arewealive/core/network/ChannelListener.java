@@ -36,8 +36,11 @@ public interface ChannelListener {
     default void clusterFound(String place) {}
 
     /**
-     * Called when a cluster member has contacted this node: together with {@link #clusterFound}, or on a greeting from
-     * a member outside the JGroups view. Frames can be sent to that member even if it is not in the view.
+     * Called when a cluster member has contacted this node. Frames can be sent to the member even if the member is not
+     * in the JGroups view.
+     *
+     * <p>If this node has no cluster yet, the call accompanies {@link #clusterFound}. Otherwise, the call is made when
+     * a member outside the view sends a greeting, which is a frame that only introduces its sender.
      */
     default void memberReached(NodeId member) {}
 

@@ -55,8 +55,10 @@ public final class JGroupsChannel implements Channel {
 
     /**
      * Whether this node belonged to no cluster when the channel was opened. Only such a new node contacts other nodes
-     * before it is in their view. A node that already belongs to a cluster may be a copy of a running node. It waits
-     * for the view, so that the membership protocol can reject it if it is a copy.
+     * before it is in their JGroups view.
+     *
+     * <p>A node that already belongs to a cluster waits until it is in the view, because its data directory may be a
+     * copy of a running node's directory. The wait lets the membership protocol reject such a copy.
      */
     private volatile boolean isNewNode;
 
@@ -287,8 +289,8 @@ public final class JGroupsChannel implements Channel {
             if (frame.clusterId().equals(NO_CLUSTER)
                     && hasCluster()
                     && addressBook.isSecondProcess(from, frame.from())) {
-                // The sender is a second process with the id of a view member. Send it a greeting with the cluster id,
-                // but do not record its address, which would replace the member's address.
+                // The sender is a second process that uses the node id of a view member. Tell the sender the cluster id
+                // with a greeting. Do not record the sender's address, because that would replace the member's address.
                 link.send(from, encode(true, Bytes.EMPTY));
                 return;
             }
@@ -415,9 +417,8 @@ public final class JGroupsChannel implements Channel {
             if (isNewNode) {
                 NodeAddress.of(address).ifPresent(addressBook::discovered);
             }
-            // Send a greeting to a non-member that has already sent frames. The non-member may have asked for the
-            // cluster id earlier, when this node could not reply because it did not know the non-member's physical
-            // address.
+            // Send a greeting to a non-member that has already sent frames. One of these frames may have asked for the
+            // cluster id. This node could not reply then, because it did not know the non-member's physical address.
             boolean mayHaveAsked = hasCluster() && addressBook.isUnknown(address);
             boolean mayAdmit = !hasCluster() && link.isConnected(address);
             if (mayHaveAsked || mayAdmit) {
@@ -440,12 +441,12 @@ public final class JGroupsChannel implements Channel {
         }
 
         /**
-         * Sends a greeting, which is a frame that only introduces this node, to the view members whose node id is not
-         * known yet.
+         * Sends a greeting to the view members whose node id is not known yet. A greeting is a frame that only
+         * introduces this node.
          *
          * <p>In a small cluster, greetings also open a connection between each pair of members, so that a closed
-         * connection can reveal that a process has exited. Only one node of each pair sends that greeting. In a large
-         * cluster, connections are opened on demand.
+         * connection can reveal that a process has exited. Only one node of each pair sends the greeting that opens the
+         * connection. In a large cluster, connections are opened on demand.
          */
         private void greet() {
             List<Address> due;

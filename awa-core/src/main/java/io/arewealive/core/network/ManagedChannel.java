@@ -138,7 +138,8 @@ final class ManagedChannel implements FrameLink {
 
     /**
      * Called when a member refuses to admit this node. A few refusals are tolerated, because this node's previous
-     * process may not have been removed yet. After repeated refusals, this node counts as a copy and leaves.
+     * process may not have been removed from the view yet. After repeated refusals, this node assumes that another
+     * running process has its node id, and leaves.
      */
     private void keptOut(String why, Listener listener) {
         if (keptOut.incrementAndGet() == MAX_JOIN_REJECTIONS && !closed) {

@@ -34,10 +34,17 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
     /**
      * Opens the data directory.
      *
-     * <p>In two cases, an ephemeral node that uses its default directory moves that directory aside and starts empty.
-     * In the first case, the directory and the database belong to different clusters. In the second case, the database
-     * has writes that the directory lacks, and the directory's log was continued with another database. For all other
-     * nodes, the state machine detects these cases and keeps the node out of the cluster.
+     * <p>An ephemeral node that uses its default directory moves the directory aside and starts with an empty directory
+     * in two cases:
+     *
+     * <ul>
+     *   <li>The directory and the database belong to different clusters.
+     *   <li>The database has writes that the directory lacks, and the directory's log was continued with a different
+     *       database.
+     * </ul>
+     *
+     * <p>Any other node keeps its directory in these cases. The state machine then detects the mismatch and keeps the
+     * node out of the cluster.
      */
     Opened open(Optional<DatabaseCheck> database) {
         Optional<DefaultDirectory> replaceable = DefaultDirectory.of(config)

@@ -78,8 +78,8 @@ final class DelayedInterfaces {
 
     /**
      * Returns the problem for a failed attempt to open an interface. If this machine does not have the interface's
-     * address, the problem is a warning from the start, because the address may be a configuration mistake. A port in
-     * use, in contrast, is normal during a deployment.
+     * address, the problem is a warning immediately, because the address may be a configuration mistake. A port that is
+     * in use is not a warning at first, because that is normal during a deployment.
      */
     private Problem problemOf(InterfaceWait wait, StartException failure) {
         String message = String.valueOf(failure.getMessage());
@@ -112,8 +112,9 @@ final class DelayedInterfaces {
     }
 
     /**
-     * Returns the reporter name for the problem of a delayed interface. The interface reports its own problems under a
-     * different name, because it may report them as soon as it opens.
+     * Returns the name under which the status lists the problem that an interface cannot be opened yet. The name
+     * differs from the name that the interface uses for its own problems, because the interface may report problems as
+     * soon as it opens.
      */
     private static String reporter(NodeExtension extension) {
         return Extensions.typeOf(extension) + " delayed";

@@ -34,11 +34,12 @@ final class EngineTimings {
      * Calculates the Raft timing.
      *
      * <p>A Raft leader sends messages slightly more often than heartbeats are due, so that these messages and their
-     * replies count as heartbeats. Normally the failure detector triggers an election; a voter starts an election on
-     * its own only after the failure detector should have done so.
+     * replies count as heartbeats. Normally the failure detector triggers an election. Raft's own election timeout is a
+     * fallback, and expires only after the failure detector should have triggered the election.
      *
-     * <p>The other durations are proportional to the suspect timeout. A timeout of 600 ms results in 20 to 70 ms of
-     * jitter, and in a wait of half a second for a pull request without new entries.
+     * <p>The other durations are proportional to the suspect timeout. For example, a suspect timeout of 600 ms results
+     * in 20 to 70 ms of jitter. With that timeout, a request to pull log entries waits half a second if there are no
+     * new entries.
      */
     private static RaftTiming raft(AwaConfig config) {
         Duration beat = config.liveness().heartbeatInterval();

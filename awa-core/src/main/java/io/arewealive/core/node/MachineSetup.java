@@ -104,9 +104,11 @@ record MachineSetup(
     }
 
     /**
-     * Returns the discovery timeout under the given cluster-wide settings. If those settings are empty, returns the
-     * longer of the cluster's timeout and the timeout in this node's configuration. The reason is that this node may
-     * then be using {@linkplain LeaseTimes the lease duration from its own configuration}.
+     * Returns the discovery timeout under the given cluster-wide settings.
+     *
+     * <p>If there are no cluster-wide settings, this node may be using {@linkplain LeaseTimes the lease duration from
+     * its own configuration}. The method therefore returns the longer of two values in that case: the cluster's
+     * timeout, and the timeout in this node's configuration.
      */
     private Duration discoveryTimeout(Map<String, String> settings) {
         Duration agreed =

@@ -40,9 +40,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Opens and closes the management interfaces of a node. If an interface cannot be opened, an embedded node reports that
- * and continues, whereas the launcher may refuse to start. An embedded node keeps retrying if the cause may be
- * temporary, for example when the previous instance on its host still holds the port.
+ * Opens and closes the management interfaces of a node. If an interface cannot be opened, an embedded node reports the
+ * failure and continues, whereas the launcher may refuse to start. An embedded node keeps retrying if the cause may be
+ * temporary, for example when the previous instance on the same host still holds the port.
  */
 final class ManagementInterfaces implements AutoCloseable {
 
@@ -217,8 +217,8 @@ final class ManagementInterfaces implements AutoCloseable {
     }
 
     /**
-     * Reopens an interface with the next context, and falls back to the previous context if that fails. Returns the
-     * context that applies afterwards.
+     * Reopens an interface with the context {@code next}. If that fails, reopens the interface with the context
+     * {@code previous}. Returns the context that is in effect afterward.
      */
     private Context reopen(NodeExtension extension, Context previous, Context next, List<String> problems) {
         for (Context context : List.of(next, previous)) {

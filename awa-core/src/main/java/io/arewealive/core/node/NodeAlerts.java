@@ -62,8 +62,8 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     /**
-     * Starts the alert thread. Must be called after the management interfaces are open, because they can add alert
-     * receivers. The list of receivers is then stored only once.
+     * Starts the alert thread. Call this after the management interfaces are open, because the interfaces can add alert
+     * receivers. With this order, the node stores its list of receivers once, instead of again for each added receiver.
      */
     void start() {
         thread.start();

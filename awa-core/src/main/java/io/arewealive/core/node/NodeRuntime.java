@@ -268,8 +268,8 @@ final class NodeRuntime {
 
     /**
      * Returns how long this node may try to catch up with its cluster before it opens the SQL store. The result is zero
-     * for the first node of a new cluster. That node has to wait anyway, to see whether an existing cluster contacts
-     * it.
+     * for the first node of a new cluster. The first node can open the store right away, because it has to wait anyway
+     * to see whether an existing cluster contacts it.
      */
     private Duration storeDelay(boolean hasCluster) {
         return hasCluster || !config.start().join().isEmpty() ? STORE_DELAY : Duration.ZERO;

@@ -42,9 +42,9 @@ record AlertMessage(
     static final String TEST = "test";
 
     /**
-     * If a warning about a lost instance has lasted at least this long when it is cleared, it is described as "no
-     * longer reported" instead of "resolved". Such a warning expires after ten minutes even if the instance is still
-     * missing.
+     * The age from which a cleared warning about a lost instance is described as "no longer reported" instead of
+     * "resolved". Such a warning expires after ten minutes even if the instance is still missing, so "resolved" could
+     * be wrong.
      */
     private static final Duration LOSS_EXPIRY = Duration.ofSeconds(590);
 

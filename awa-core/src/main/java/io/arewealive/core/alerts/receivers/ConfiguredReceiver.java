@@ -65,8 +65,8 @@ public final class ConfiguredReceiver {
 
     /**
      * Returns the id under which a mail recipient's delivery position is stored. The first recipient's id is the plain
-     * receiver name. Earlier versions store one position for all recipients under that name, so the first recipient
-     * continues from that position.
+     * receiver name. Earlier versions store one position for all recipients under the receiver name, so after an
+     * upgrade the first recipient continues from the old position.
      */
     private String idOf(String recipient) {
         return destinations.isEmpty() ? name() : name() + "." + UUID.nameUUIDFromBytes(recipient.getBytes(UTF_8));

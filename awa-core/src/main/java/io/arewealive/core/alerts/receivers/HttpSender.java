@@ -19,8 +19,8 @@ final class HttpSender {
 
     /**
      * The default request timeout. The timeout is long because a slow server may have received the message even though
-     * the request times out. It is slightly shorter than the delay after which the next node takes over and sends the
-     * message.
+     * the request times out. However, the timeout is slightly shorter than the time that another node waits before it
+     * takes over and sends the message itself.
      */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(12);
 

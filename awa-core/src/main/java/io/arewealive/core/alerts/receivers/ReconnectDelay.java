@@ -5,9 +5,9 @@ import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 
 /**
- * Delays a "no quorum" alert if the receiver was unreachable and has just become reachable again. In that case, this
- * node has probably had a network outage of its own, and is about to rejoin a cluster that never lost its quorum. The
- * alert is dropped if the node does rejoin. Thread-safe.
+ * Delays a "no quorum" alert if the receiver was unreachable and has just become reachable again. An unreachable
+ * receiver suggests that only this node had a network outage. In that case, the cluster never lost its quorum, and this
+ * node is about to rejoin. The alert is dropped if this node rejoins during the delay. Thread-safe.
  */
 final class ReconnectDelay implements ReceiverChannel {
 

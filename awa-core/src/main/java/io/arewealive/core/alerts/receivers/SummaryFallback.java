@@ -4,8 +4,8 @@ import io.arewealive.core.alerts.rules.SendResult;
 import java.util.function.Function;
 
 /**
- * Resends a rejected summary without the texts of its alerts. The receiver may have rejected one of those texts before,
- * and would then also reject a summary that quotes it.
+ * Resends a rejected summary without the texts of its alerts. A receiver that has rejected the text of one alert would
+ * also reject every summary that quotes this text.
  */
 final class SummaryFallback {
 

@@ -46,8 +46,8 @@ public final class AlertEvents {
     }
 
     /**
-     * Returns the given subject-specific event, such as a package event, with the alert's details added. The result
-     * serves as the event for the alert's latest transition.
+     * Adds the alert's details to an event about the alert's subject, such as a package event. The result is published,
+     * instead of a generic alert event, to report that the alert was raised or cleared.
      */
     public static ClusterEventDraft specific(Alert alert, ClusterEventDraft event) {
         return new ClusterEventDraft(

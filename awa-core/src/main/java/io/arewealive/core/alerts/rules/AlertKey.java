@@ -26,8 +26,8 @@ public record AlertKey(ProblemCode code, String subject) {
             case PACKAGE_NODE_LOST, PACKAGE_BLOCKED, PACKAGE_FAILED ->
                 new AlertKey(ProblemCode.PACKAGE_NOT_RUNNING, subject);
             case SERVICE_RESTARTED -> new AlertKey(ProblemCode.SERVICE_DOWN, subject);
-            // Use one key for all database problems: the tie-breaker is usually the database, and neither can be used
-            // while the connection pool is exhausted.
+            // Use one key for all database problems, including tie-breaker problems. The tie-breaker is usually the
+            // database, and an exhausted connection pool makes both the database and the tie-breaker unusable.
             case DATABASE_UNAVAILABLE, DATABASE_BEHIND, POOL_EXHAUSTED, TIE_BREAKER_UNAVAILABLE ->
                 new AlertKey(ProblemCode.DATABASE_UNAVAILABLE, "");
             case KEYS_EXPIRING, CONNECTION_LIMIT, ALERTS_NOT_RECORDED -> new AlertKey(problem.code(), "");

@@ -68,8 +68,9 @@ public final class AlertTracker {
      * Records that this node currently cannot observe the cluster's problems. The timers that measure how long each
      * problem has lasted keep running.
      *
-     * <p>When this node can observe problems again, the tracker first waits for a while. During that time it clears no
-     * alerts, and raises only alerts that have no hold time.
+     * <p>When this node can observe problems again, the tracker waits for a while before it clears any alert. During
+     * this wait, the tracker raises only the alerts that have no hold time, which are the alerts that are always raised
+     * immediately.
      */
     public void cannotTell() {
         observesSinceNanos = OptionalLong.empty();

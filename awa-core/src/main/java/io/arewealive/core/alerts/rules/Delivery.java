@@ -8,9 +8,10 @@ import java.util.OptionalLong;
 /**
  * Decides when this node sends entries from one {@link Backlog} to one receiver. Not thread-safe.
  *
- * <p>No lease guards the sending, because a duplicate is better than a missed message. Instead, the nodes that have the
- * receiver are ranked, and each node waits longer than the node before it. For example, the second node sends if the
- * stored position has not advanced for 15 s, whether the first node is hung or cannot reach the receiver.
+ * <p>Several nodes may have the same receiver. No lease selects a single sender, because a duplicate message is better
+ * than a missed message. Instead, the nodes are ranked, and each node waits longer than the node ranked before it. For
+ * example, the second node sends if the receiver's stored delivery position has not advanced for 15 s. It does not
+ * matter whether the first node is hung or cannot reach the receiver.
  */
 public final class Delivery {
     private static final long STANDBY_NANOS = Duration.ofSeconds(15).toNanos();
@@ -25,8 +26,9 @@ public final class Delivery {
     public record Step(Notice notice, Position next) {}
 
     /**
-     * Adopts the position that the cluster has stored, unless this node's own position is ahead. The own position is
-     * ahead after a delivery, until this node's write has been applied.
+     * Adopts the delivery position that the cluster has stored, unless this node's local position is further ahead. The
+     * local position is ahead from the moment this node delivers a message until the cluster has stored the new
+     * position.
      */
     void follow(Position now, Backlog backlog) {
         if (!stored.equals(Optional.of(now))) {

@@ -24,9 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tracks the direct alerts. A node sends a direct alert straight to its receivers when it cannot store alerts, either
- * because it has no quorum or because writes are stalled. Any other problem at that time is a cause or a consequence of
- * this failure. There is therefore a single alert, which names the cause. Not thread-safe.
+ * Tracks the direct alerts. A direct alert is an alert that a node sends straight to its receivers because the node
+ * cannot store alerts. This happens when the node has no quorum or writes are stalled.
+ *
+ * <p>Any other problem at that time is a cause or a consequence of the lost quorum or the stall. The node therefore
+ * raises a single alert, which names the cause. Not thread-safe.
  */
 public final class DirectAlerts {
     private static final int MAX_CAUSES = 2;
@@ -102,8 +104,8 @@ public final class DirectAlerts {
         if (isRestored && !hasHadQuorum) {
             return;
         }
-        // Until this node has had its first quorum, let a problem last longer before it raises an alert. A starting
-        // node must wait for the other nodes, for example after a power failure.
+        // Use a longer hold time, which is how long a problem must last to raise an alert, until this node has had its
+        // first quorum. A starting node must wait for the other nodes, for example after a power failure.
         Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
         var observation = new ObservedProblems(
                 problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());
@@ -123,8 +125,9 @@ public final class DirectAlerts {
     }
 
     /**
-     * Returns true if the other nodes observe this problem too: they also lack the quorum, see the write stall, or find
-     * this node offline. In contrast, only the alert writer learns that the store has refused an alert.
+     * Returns true if the other nodes notice this problem too. They notice a lost quorum or a write stall, because they
+     * have the same problem or find this node offline. They do not notice that the store has refused an alert, because
+     * only the node that writes the alerts sees the refusal.
      */
     private static boolean isObservedByOthers(Report report) {
         return report.key().code() == ProblemCode.NO_QUORUM;
@@ -207,9 +210,9 @@ public final class DirectAlerts {
     }
 
     /**
-     * Returns true if this node is in maintenance and sees no other node online. Its alert is then muted, because
-     * network maintenance can partition a node. If the other nodes have lost the quorum too, they report that
-     * themselves.
+     * Returns true if this node is in maintenance and sees no other node online. This node's direct alert is then
+     * muted, because network maintenance can partition a node. If the other nodes have lost the quorum too, they report
+     * the loss themselves.
      */
     private static boolean isAloneInMaintenance(ClusterStatus status) {
         List<NodeStatus> online = online(status).toList();

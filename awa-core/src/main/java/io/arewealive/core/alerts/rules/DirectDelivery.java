@@ -50,8 +50,9 @@ public final class DirectDelivery {
     }
 
     /**
-     * Updates the backlog from the current direct alerts. Once this node has ranked first at any time during an outage,
-     * it sends all messages for that outage, so that every alert is followed by its recovery message.
+     * Updates the backlog from the current direct alerts. If this node is the highest-ranked sender at any time during
+     * an outage, this node sends all remaining messages for the outage, even if its rank changes. This ensures that
+     * every alert is followed by its recovery message.
      */
     void follow(Input input) {
         AlertLog log = input.log();

@@ -20,8 +20,9 @@ public record EventBacklog(List<Event> events, long epoch, AlertLog log, Filter 
     private static final int MAX_BATCH = 64;
 
     /**
-     * The number of filtered-out events after which the receiver's position is advanced anyway. Otherwise, the position
-     * would fall behind the retained events and look like a gap.
+     * The maximum number of filtered-out events that may accumulate before the receiver's delivery position is advanced
+     * without sending anything. Otherwise, the position would fall behind the oldest retained event, and the receiver
+     * would appear to have missed events.
      */
     private static final int MAX_SKIPPED = 1_024;
 

@@ -28,10 +28,10 @@ public record EventCorrelator(List<Event> events) {
 
     /**
      * Returns true if the latest event about the problem's subject reports a failure that is at least as severe as the
-     * problem. Alert events are not counted.
+     * problem. Alert events are ignored.
      *
-     * <p>The result stays true while maintenance mutes the alert. When the maintenance is over, the alert therefore
-     * needs no extra hold time to confirm the failure.
+     * <p>The result stays true while maintenance mutes the alert. When the maintenance is over, the failure is
+     * therefore already confirmed, and the alert is raised without the extra delay for unconfirmed failures.
      */
     public boolean hasUnresolvedFailure(Report report) {
         return eventsAbout(report).stream()
@@ -78,8 +78,9 @@ public record EventCorrelator(List<Event> events) {
     }
 
     /**
-     * Returns the subject's own event that has already reported the recovery. The result is empty if only a generic
-     * alert event reported the failure, because a generic alert event must then report the recovery too.
+     * Returns the event, other than an alert event, that has already reported the recovery of the alert's subject. The
+     * result is empty if the failure was reported only by a generic alert event, because the recovery must then be
+     * reported by a generic alert event too.
      */
     private Optional<Event> recoveryEvent(Alert alert) {
         boolean isRaisedSpecifically = false;

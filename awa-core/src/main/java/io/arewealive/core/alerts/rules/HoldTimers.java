@@ -33,8 +33,8 @@ final class HoldTimers {
     private record Start(long nanos, Instant time) {}
 
     /**
-     * Returns the problems whose hold time has expired. An open warning becomes critical only when the problem has also
-     * been critical for the whole hold time.
+     * Returns the problems whose hold time has expired. If a problem already has an open warning alert, the alert
+     * becomes critical only after the problem has been critical for a whole hold time.
      *
      * @param hasOwnEvent whether the subject of a problem has published its own warning or critical event
      */

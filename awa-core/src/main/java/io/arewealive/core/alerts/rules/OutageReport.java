@@ -23,8 +23,9 @@ import java.util.OptionalLong;
 public final class OutageReport {
 
     /**
-     * How long to wait after the first quorum before looking for an outage. The new leader needs a moment to publish
-     * the quorum gap, and this node needs a moment to learn the uptimes of the other nodes.
+     * How long this node waits after its first quorum before it checks whether the whole cluster was down. The new
+     * leader needs a moment to publish the period without a quorum, and this node needs a moment to learn the uptimes
+     * of the other nodes.
      */
     private static final Duration DELAY = Duration.ofSeconds(3);
 
@@ -68,8 +69,9 @@ public final class OutageReport {
     }
 
     /**
-     * Returns true if the previous process crashed, and this process has not yet had the quorum that it needs to check
-     * for an outage. If this process exits now, the next process must be told about the crash too.
+     * Returns true if the previous process crashed, and this process has not had a quorum yet. Without a quorum, this
+     * process cannot check whether the whole cluster was down. If this process exits now, the next process must
+     * therefore be told about the crash too.
      */
     public boolean awaitsQuorum() {
         return hasCrashed && quorumSinceNanos.isEmpty();

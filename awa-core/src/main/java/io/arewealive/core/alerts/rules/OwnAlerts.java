@@ -20,8 +20,9 @@ public final class OwnAlerts {
     private final AlertTracker tracker = new AlertTracker(AlertPolicy::isOfNode, MAX_OPEN, WARM_UP);
 
     /**
-     * The problems without a hold time that occurred while this node could not write. They are stored later, even if
-     * they are resolved before the node has a quorum again.
+     * The problems that should have raised an alert immediately, because they have no hold time, but occurred while
+     * this node could not write. These problems are stored later, even if they are resolved before the node has a
+     * quorum again.
      */
     private final Map<AlertKey, Problem> unstored = new LinkedHashMap<>();
 

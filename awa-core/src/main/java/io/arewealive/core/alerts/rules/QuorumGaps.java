@@ -27,9 +27,9 @@ final class QuorumGaps {
     }
 
     /**
-     * Returns true if the node was only partitioned, while the other nodes kept the quorum. That is the case if the
-     * events after {@code lastEvent} record the node's absence, and every quorum gap in them is shorter than the hold
-     * time.
+     * Returns true if the node was only partitioned, while the other nodes kept the quorum. The events after
+     * {@code lastEvent} must show two things: the cluster noticed the node's absence, and every period without a quorum
+     * was shorter than {@code hold}.
      */
     static boolean wasOnlyPartitioned(NodeId node, long lastEvent, List<Event> events, Duration hold) {
         boolean wasMissed = false;

@@ -10,9 +10,9 @@ public final class SendPace {
     private static final long MAX_AT_ONCE = 10;
 
     /**
-     * The time to refill one token. It must be shorter than the time that the next node waits before it takes over (see
-     * {@link Delivery}). Otherwise, that node would continue sending with its own tokens while this node waits for a
-     * token.
+     * The time to refill one token. This time must be shorter than the time that another node waits before it takes
+     * over the sending (see {@link Delivery}). Otherwise, the other node would bypass the rate limit by sending with
+     * its own tokens while this node waits for a token.
      */
     private static final long REFILL_NANOS = Duration.ofSeconds(12).toNanos();
 

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Applies POSIX permissions on every operating system. On Windows, a file that other users may not read gets an ACL
- * with only the current user, and all other files keep their inherited ACL. If the volume cannot store the ACL, a
- * warning is logged.
+ * Applies POSIX permissions on every operating system. On Windows, permissions that deny reading to other users are
+ * translated to an ACL that lists only the current user. Files with other permissions keep their inherited ACL. If the
+ * volume cannot store the ACL, a warning is logged.
  */
 public final class FileModes {
 

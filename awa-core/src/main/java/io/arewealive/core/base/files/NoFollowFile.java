@@ -63,8 +63,9 @@ public record NoFollowFile(BasicFileAttributes attributes, SeekableByteChannel c
     }
 
     /**
-     * Splits the path into steps that are opened one by one. The kernel checks only the last name of a step for links,
-     * so each name that other users can replace must be the last name of a step.
+     * Splits the path into steps that are opened one by one. A step consists of one or more path elements. When a step
+     * is opened, the kernel refuses a symbolic link only in the step's last element. Each element that other users can
+     * replace must therefore be the last element of a step.
      */
     private static List<Path> steps(Path root, Path file) throws IOException {
         Path fixed = root;

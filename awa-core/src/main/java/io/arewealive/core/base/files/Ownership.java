@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Gives the files that root has created in a directory to the owner of that directory, so that a server running as the
- * owner can read them. Has no effect unless this process runs as root, or on file systems without owners.
+ * Transfers the files that root has created in a directory to the owner of the directory, so that a server that runs as
+ * the directory's owner can read them. Has an effect only if this process runs as root and the file system supports
+ * owners.
  */
 public final class Ownership {
 

@@ -86,8 +86,8 @@ public final class WindowsAcl {
     }
 
     /**
-     * Returns the current user, or the file's owner if the lookup fails. The owner is only the fallback, because the
-     * files of an elevated process belong to the group Administrators.
+     * Returns the current user. If the current user cannot be looked up, returns the file's owner instead. The owner is
+     * not always the current user, because the files of an elevated process belong to the group Administrators.
      */
     private static UserPrincipal userOrOwner(Path path) throws IOException {
         Optional<UserPrincipal> user = currentUser(path);

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * to finish, yet a thousand quick calls need only a few threads. To achieve this, the pool keeps adding threads while
  * calls are queued, but wakes or starts only one thread at a time.
  *
- * <p>Each user of the pool has at most one call queued or running, which limits the queue and the threads. Thread-safe.
+ * <p>Each user of the pool has at most one call queued or running. The number of users therefore limits both the length
+ * of the queue and the number of threads. Thread-safe.
  */
 public final class CallbackPool implements AutoCloseable {
 

@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.function.LongConsumer;
 
 /**
- * Passes log lines to the single thread that writes them, so that only this thread blocks when the log is not read.
- * When the queue is full, new lines are dropped and counted until all queued lines are written; then the count is
- * reported.
+ * Passes log lines to a single writer thread, so that only the writer thread blocks if nothing reads the log output.
+ * Once the queue is full, new lines are dropped and counted until all queued lines have been written. The number of
+ * dropped lines is then reported.
  */
 public final class LogLineQueue {
 

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An executor that rejects a task if no thread can be created for it, in the same way as when it is full, so that the
- * caller does not fail with an {@link OutOfMemoryError}.
+ * An executor that rejects a task if no thread can be created for the task. The task is rejected in the same way as
+ * when the executor is full, so the caller does not fail with an {@link OutOfMemoryError}.
  */
 public class RejectingExecutor extends ThreadPoolExecutor {
 

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 public final class Threads implements AutoCloseable {
 
     /**
-     * The interval at which code that waits for a task checks {@link #isWaitingForShutdown} again, because the task may
-     * call {@code System.exit} during its cleanup.
+     * How often code that waits for a task should check {@link #isWaitingForShutdown}. One check before the wait is not
+     * enough, because the task may call {@code System.exit} later, during its cleanup.
      */
     public static final long SHUTDOWN_POLL_NANOS = Duration.ofMillis(200).toNanos();
 

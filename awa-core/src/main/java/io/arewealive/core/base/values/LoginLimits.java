@@ -17,8 +17,8 @@ public final class LoginLimits {
     private static final String MILLIS = Long.toString(RESPONSE_TIMEOUT.toMillis());
 
     /**
-     * The timeout for canceling a statement on PostgreSQL. The driver cancels over a second connection, and waits for
-     * that before it reports any result.
+     * The timeout, in seconds, for canceling a statement on PostgreSQL. The driver sends the cancellation over a second
+     * connection, and reports no result for the statement until the cancellation has finished.
      */
     private static final String CANCEL_SECONDS = "3";
 

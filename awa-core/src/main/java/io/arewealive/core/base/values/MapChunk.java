@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consecutive entries of a {@link PersistentMap}. Immutable. Chunks that differ only in values share their keys, so
- * that they are compared without reading any key or value.
+ * Consecutive entries of a {@link PersistentMap}. Immutable. Chunks that differ only in their values share one array of
+ * keys. Such chunks can be compared by reference, without reading the contents of any key or value.
  *
  * @param <V> the values
  */

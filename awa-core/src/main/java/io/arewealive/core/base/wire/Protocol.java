@@ -41,9 +41,9 @@ public final class Protocol {
     public static final int SLOW_HEARTBEATS = 8;
 
     /**
-     * From this version on, the expiry time of a lock is stored in a second key bound to its lease. That key is written
-     * only if all nodes support this version, because a lock holder on an earlier version would misjudge the revision
-     * of an extended lock.
+     * From this version on, the expiry time of a lock is stored in a second key, which is bound to the lock's lease.
+     * The expiry time is written only if all nodes support this version. A lock holder on an earlier version would
+     * misjudge the revision of an extended lock that has the second key.
      */
     public static final int LOCK_ENDS = 9;
 

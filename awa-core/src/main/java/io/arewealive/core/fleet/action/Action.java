@@ -28,8 +28,9 @@ public record Action(
         ActionProgress progress) {
 
     /**
-     * The maximum number of attempts for an idempotent action whose node keeps failing. The limit exists because the
-     * action itself may cause the node failures. Beyond the limit, only the configured retries apply.
+     * The maximum number of attempts for an idempotent action if the node that runs the action keeps failing. The limit
+     * exists because the action itself may cause the node failures. Once the limit is reached, a node failure counts as
+     * an ordinary failed attempt, which is repeated only if the action has configured retries left.
      */
     private static final int MAX_ATTEMPTS_AFTER_NODE_FAILURE = 4;
 
@@ -119,8 +120,10 @@ public record Action(
     }
 
     /**
-     * Returns a waiting copy of this action with the attempt count reset. The copy keeps the last failure reason. If
-     * this is a promote action that has started, the copy also keeps the node assignment, so that
+     * Returns a copy of this action that is waiting to run again. The copy's attempt count is reset, and the last
+     * failure reason is kept.
+     *
+     * <p>If this is a promote action that has started, the copy also keeps the node assignment, so that
      * {@link #mayHavePromoted} remains true.
      */
     public Action retried(Instant now) {

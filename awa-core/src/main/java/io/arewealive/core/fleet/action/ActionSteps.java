@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
 
     /**
-     * How long to wait after a stop command while the target still answers with errors. The errors may come from a
-     * daemon that is still draining, and that daemon would block the next start. They may also come from a proxy that
-     * never stops answering, which is why the wait has a limit.
+     * How long to wait after a stop command while the target still answers with errors. The wait is needed because the
+     * errors may come from a daemon that is still draining, which would block the next start. The wait is limited
+     * because the errors may also come from a proxy that never stops answering.
      */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -47,8 +47,8 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
 
     /**
      * Returns the first step for a retry of a failed action. A retried start calls {@link #restoreRole} even if the
-     * service is already running. The failed attempt may have started a former master without running the demote
-     * command afterward.
+     * service is already running. This is needed because the failed attempt may have started a former master without
+     * running the demote command afterward.
      */
     public Step ofRetry(ActionOrder order) {
         return order.type() == ActionType.START && target.level() == Level.SERVICES
@@ -151,8 +151,10 @@ public record ActionSteps(ServiceDefinition target, boolean isDemoted) {
 
     /**
      * Returns true if the probe result proves that the target has stopped. Proof is required because a completed stop
-     * or remove mutes the target's alerts. For an instance, getting no response counts as proof, because a machine
-     * without a status command offers no other evidence.
+     * or remove action mutes the target's alerts.
+     *
+     * <p>An instance that does not respond counts as stopped, because a machine without a status command offers no
+     * other evidence.
      */
     private boolean isGone(Observation found) {
         return found.presence() == Presence.ABSENT

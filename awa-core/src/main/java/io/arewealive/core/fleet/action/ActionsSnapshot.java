@@ -76,8 +76,8 @@ public record ActionsSnapshot(
                             .assignment()
                             .filter(turn -> !isLost(turn, self))
                             .isEmpty()) {
-                // If the lost action was assigned to this node, always handle it here. After a quick restart of this
-                // node, the other nodes do not notice that the action is lost.
+                // The node that was running this action has failed or restarted. If that node is this node, always
+                // record the failure here, because the other nodes do not notice a quick restart.
                 boolean wasOwn =
                         action.progress().assignment().map(Assignment::node).equals(Optional.of(self.node()));
                 if (wasOwn || ifDecidedHere(action, self).isPresent()) {
@@ -134,11 +134,12 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns true if this node must refuse the action: the action is assigned to this node, but its command has to run
-     * on another host. An action with a start condition is not refused; it waits for a node on the right host.
+     * Returns true if this node must refuse the action because the action is assigned to this node, but its command has
+     * to run on another host. An action with a start condition is not refused. Instead, the action waits for a node on
+     * the target's host.
      *
-     * <p>Other refusals are made by the node that {@link #ifDecidedHere} selects. This refusal is made by the assigned
-     * node, because the selected node might not know this rule.
+     * <p>Normally, the node that {@link #ifDecidedHere} selects refuses an action. In this case the assigned node
+     * refuses the action itself, because the selected node might not know this rule.
      */
     private boolean isMisplaced(Action action, Assignment self) {
         return action.when().isEmpty()
@@ -169,12 +170,17 @@ public record ActionsSnapshot(
      *
      * <ul>
      *   <li>any action on the service itself,
-     *   <li>a role change in the service's group, and
+     *   <li>a role change (promote or demote) in the service's group, and
      *   <li>a running, operator-requested action on another service in the same cluster.
      * </ul>
      *
-     * <p>An action does not block if it is waiting for an unfulfilled condition, if it is a failed start or restart, or
-     * if it was refused and is not a role change.
+     * <p>However, the following actions never block a repair:
+     *
+     * <ul>
+     *   <li>an action that is waiting for its start condition,
+     *   <li>a failed start or restart, and
+     *   <li>a refused action, unless the action is a role change.
+     * </ul>
      */
     public Optional<Action> openOnGroup(String key) {
         MasterRules rules = masterRules();
@@ -225,8 +231,8 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns the action if this node is responsible for updating it; otherwise empty. This applies to actions that no
-     * node is running. Rendezvous hashing picks the responsible node among the online nodes.
+     * Returns the action if this node is responsible for updating the action's record; otherwise empty. Use this method
+     * for actions that no node is running. Rendezvous hashing picks the responsible node among the online nodes.
      */
     private Optional<Action> ifDecidedHere(Action action, Assignment self) {
         return nodes.stream()
@@ -372,16 +378,18 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns the node that runs an action. For a service, a node on its own host is preferred; for an instance, a node
-     * on another host, because a node that stops its own host does not see the outcome. Rendezvous hashing decides
-     * between several nodes.
+     * Returns the node that runs an action. For a service, a node on the service's host is preferred. For an instance,
+     * a node on a different host is preferred, because a node that stops its own host does not see the outcome.
+     * Rendezvous hashing decides between equally suitable nodes.
      */
     private Optional<Prober> assignee(Action action) {
         String key = action.order().key();
         Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
-        // Prefer nodes on the right host only if every node reports which of its commands act on its own host.
-        // Otherwise the nodes might not all choose the same assignee.
+        // A command that acts on the local host may run only on the target's host, so the first comparison below
+        // prefers the nodes that may run the command. Skip that comparison if an available node runs an earlier version
+        // that does not report which of its commands act on the local host. Otherwise, the nodes might disagree about
+        // which node runs the action.
         boolean isAgreed =
                 available.stream().allMatch(prober -> prober.bindings().isPresent());
         return available.stream()

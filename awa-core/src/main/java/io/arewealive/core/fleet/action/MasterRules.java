@@ -80,8 +80,9 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
     }
 
     /**
-     * Returns what a promote action must wait for before these rules can decide whether it may run. The result is empty
-     * if there is nothing to wait for, and for all other action types.
+     * Returns a description of what a promote action is waiting for, such as "for action 7". These rules cannot decide
+     * whether the action may run until the wait is over. The result is empty if there is nothing to wait for, or if the
+     * action is not a promote action.
      */
     Optional<String> waitsFor(Action action) {
         if (action.order().type() != ActionType.PROMOTE) {

@@ -31,8 +31,9 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
     }
 
     /**
-     * Returns an action type that no node may run on the service, because no node is on the service's host and no node
-     * has ever been there. Returns empty if there is no such action type.
+     * Returns an action type that every node would refuse to run on the service; empty if there is no such action type.
+     * All nodes refuse an action if its command must run on the service's host, but no node is on that host and no node
+     * has ever been there.
      */
     public Optional<ActionType> findRefusedEverywhere(String key) {
         ServiceRecord record = states.get(key);
@@ -57,8 +58,8 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
     /**
      * Returns true if the node is on the target's host.
      *
-     * <p>The target's configured host may never have matched any node. In that case, if the command is configured on
-     * only one host, that host is assumed to be the target's host.
+     * <p>A special rule applies if the target's configured host has never matched the host of any node. If all nodes
+     * that have the action's command are on one host, that host is then assumed to be the target's host.
      */
     public boolean isHome(NodeId id, ActionOrder order) {
         ServiceRecord record = states.get(order.key());

@@ -12,10 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Verifies that the successor is running and replicating before a master switch demotes the primary.
+ * Verifies that the successor is running and replicating before a master switch demotes the primary. The successor is
+ * the replica that the switch is going to promote.
  *
- * <p>The node that monitors the successor sees the running demote action, probes again, and stores the result together
- * with the action's revision. The revision proves that the result is fresh, without relying on clocks.
+ * <p>When the node that monitors the successor sees the running demote action, that node probes the successor again.
+ * The node stores the result together with the revision of the action's record. The revision proves, without relying on
+ * clocks, that the probe ran after the action started.
  *
  * @param action the running demote action
  * @param revision the revision of the action's record
@@ -71,7 +73,8 @@ public record SuccessorCheck(
         String otherPrimary = now.otherPrimary(action.order().key()).orElse(key);
         return new Step.Observe((primary, later) -> {
             // After a manual failover, the old primary and the successor may both be replicas of a third service. Wait
-            // for the next probes of the group, which show whether such a service is the primary now.
+            // until the services of the group have been probed again, to find out whether a third service is now the
+            // primary.
             if (isReplica(primary) && (found.state() == ReplicationState.REPLICATING || !otherPrimary.equals(key))) {
                 if (elapsed.compareTo(NEXT_PROBE_TIMEOUT) <= 0) {
                     return again;
@@ -104,8 +107,9 @@ public record SuccessorCheck(
     }
 
     /**
-     * Returns true if the primary is dead or was demoted by an earlier attempt, so that no replica can sync from it.
-     * One failed probe does not prove that the primary is dead, so the stored state must agree.
+     * Returns true if no replica can sync from the primary, because the primary is dead or an earlier attempt has
+     * demoted it. One failed probe does not prove that the primary is dead. The stored state must therefore also show
+     * that the primary is not serving.
      */
     private boolean isNoRunningPrimary(Observation primary, ActionsSnapshot now) {
         if (primary.serves()) {

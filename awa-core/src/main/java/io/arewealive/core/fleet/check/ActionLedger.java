@@ -86,14 +86,13 @@ final class ActionLedger {
     /**
      * Records on disk that the repair action of a check is about to run, unless the action is still in its cooldown.
      *
-     * <p>If the clock was set back since the last run, that run counts as having happened now, so that the action is
-     * delayed by one cooldown at most.
+     * <p>If the last run lies in the future because the clock was set back, the last run counts as having happened now.
+     * The action is therefore delayed by one cooldown at most.
      *
-     * @param clock supplies the current time. It is read under the lock, because a time read earlier could be older
-     *     than a time that another thread has recorded in the meantime
+     * @param clock supplies the current time. The clock is read under the lock, because a time that was read before
+     *     locking could be older than a time that another thread has recorded since
      * @return the time of the last run if the action is still in its cooldown; empty if the action may run
-     * @throws IOException if the run cannot be recorded; the action must not run then, and the next attempt is not
-     *     affected
+     * @throws IOException if the run cannot be recorded; the action must not run then, and no new cooldown starts
      */
     synchronized Optional<Instant> recordAction(String check, Supplier<Instant> clock, Duration cooldown)
             throws IOException {

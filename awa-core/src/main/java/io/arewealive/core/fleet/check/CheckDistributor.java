@@ -15,9 +15,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Sends check requests to nodes, and retries until each node confirms. Some nodes are contacted directly and forward
- * the request to the rest. Retries are safe, because no node executes a run twice. If a forwarding node cannot be
- * reached, the request is sent to the rest without that node.
+ * Sends check requests to nodes, and retries until each node confirms. This node contacts only some nodes directly, and
+ * those nodes forward the request to the remaining nodes. If a forwarding node cannot be reached, the request is sent
+ * to the remaining nodes without its help. Retries are safe, because no node executes a run twice.
  *
  * @param requests sends requests to other nodes
  * @param maxDirect the maximum number of nodes that are contacted directly

@@ -113,8 +113,8 @@ final class CheckRequest {
     }
 
     /**
-     * Periodically asks the nodes that have started the run for their results, because a node that has restarted in the
-     * meantime does not send results by itself.
+     * Periodically asks for the results of each node that has started the run. Polling is needed because a node that
+     * restarts during the run does not send its results unless it is asked.
      */
     private void pollResults() {
         later(POLL_INTERVAL, () -> {

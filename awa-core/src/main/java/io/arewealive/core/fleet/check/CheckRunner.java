@@ -120,7 +120,8 @@ record CheckRunner(
         if (attempt.run().isPresent()) {
             boolean hasSucceeded = attempt.run().get().isDone();
             if (passes(probe, check, hasSucceeded ? RepairRules.SETTLE_TIME : Duration.ZERO)) {
-                // If the check passes although the action failed, something else has fixed it, so report OK.
+                // If the check passes although the repair action failed, something else has fixed the problem. Report
+                // OK instead of REPAIRED in that case.
                 state = hasSucceeded ? CheckState.REPAIRED : CheckState.OK;
             }
         }

@@ -205,8 +205,9 @@ public final class ScheduledChecks implements DefinitionSource {
     }
 
     /**
-     * Maps a probe result to the states of a check. All failures become one state. An unknown result and a Nagios
-     * plugin warning keep their own states, so that acknowledging a warning does not mute a later failure.
+     * Maps a probe result to the states of a check. An unknown result and a Nagios plugin warning keep their own
+     * states, and all other failures become {@code WRONG_ANSWER}. A warning needs its own state so that acknowledging
+     * the warning does not mute a later failure.
      */
     private static Observation asCheck(Observation found) {
         if (found.isHealthy()) {

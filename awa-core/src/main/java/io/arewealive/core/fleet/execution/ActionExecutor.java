@@ -67,8 +67,8 @@ public final class ActionExecutor {
     private final Set<Long> writing = new HashSet<>();
 
     /**
-     * The keys of the targets for which steps are running on this node. The steps can outlive their action if other
-     * nodes have declared this node lost.
+     * The keys of the targets on which this node is executing the steps of an action. If the other nodes have declared
+     * this node lost, the steps may still be running here although the cluster no longer counts the action as running.
      */
     private final Set<String> busy = new HashSet<>();
 
@@ -151,11 +151,11 @@ public final class ActionExecutor {
     }
 
     /**
-     * Claims an action by recording this node as the node that runs it.
+     * Claims an action by recording this node as the node that runs the action.
      *
-     * <p>The claim of a promote or demote action fails if another role change in the same group has been added, started
-     * or completed since the snapshot. Otherwise, two promote actions that are each allowed on their own could both
-     * start.
+     * <p>The claim of a role change (a promote or demote action) is conditional. The claim fails if another role change
+     * in the same group has been added, started or completed since the snapshot. Without this condition, two promote
+     * actions could both start, because each action is allowed when considered alone.
      */
     private void claim(RecordSnapshot all, ActionsSnapshot actions, Action started) {
         List<KvWrite> writes = new ArrayList<>();
@@ -184,8 +184,8 @@ public final class ActionExecutor {
     }
 
     /**
-     * Starts the action's current attempt, unless this process has already started it. After the attempt has finished,
-     * each call submits the outcome until it is stored.
+     * Starts the action's current attempt, unless this process has already started the attempt. Once the attempt has
+     * finished, each call of this method submits the attempt's outcome to the store, until a write succeeds.
      */
     private void startOrComplete(Action action, RegistrySnapshot records) {
         ActionAttempt step = attempts.get(action.id());
@@ -332,7 +332,8 @@ public final class ActionExecutor {
             writes.add(records.desiredStateWrite(key, next));
         }
         if (next.stopped() && records.restarts(key).isPresent()) {
-            // Clear the restart history, or its warning would reappear when the service is started again.
+            // Clear the history of automatic restarts. Otherwise, the warning about these restarts would reappear when
+            // the service is started again.
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));
         }
         // Delete the action last, because a snapshot may contain only the first part of a transaction. This order

@@ -71,8 +71,9 @@ final class WorkerDelivery implements LeaderTask {
     }
 
     /**
-     * Returns the progress that the previous leader has stored. First waits until this node's lease appears in the
-     * local copy of the store. From then on, the local copy is certain to contain the previous leader's progress too.
+     * Returns the progress that the worker's previous leader has stored. First waits until the local copy of the store
+     * shows that this node holds the leadership. The wait guarantees that the local copy also contains the previous
+     * leader's progress.
      */
     private WorkerProgress begin(long token) throws InterruptedException {
         RecordSnapshot records = context.records().snapshot();

@@ -153,8 +153,8 @@ public final class MonitorLoop {
      * Refreshes the targets and executes the decisions of their controllers. Returns true if there is nothing to
      * monitor.
      *
-     * <p>A node that cannot write to the store keeps monitoring its targets, because a check's repair action may be
-     * needed to free the node's full disk.
+     * <p>A node that cannot write to the store keeps monitoring its targets. The writes may be failing because the
+     * node's disk is full, and a check's repair action may be needed to free disk space.
      */
     private boolean update() {
         NodeSnapshot snapshot = context.snapshot().get();
@@ -260,8 +260,8 @@ public final class MonitorLoop {
                             key, records.desiredState(key).stopped(false))));
         } else if (decision instanceof TargetDecision.Restart restart) {
             if (all.isComplete() && hasRoomForAction(view)) {
-                // Submit one restart at a time, because each restart takes the next action id. For that reason, all
-                // restarts use the same key here.
+                // Submit one restart at a time, because each restart takes the next action id. write() allows one
+                // pending write per key, so all restarts pass the same key.
                 write(ActionRecords.LAST_ID.key(""), restart(target.definition(), restart.record(), view, all));
             }
         } else if (decision instanceof TargetDecision.RunAction run) {

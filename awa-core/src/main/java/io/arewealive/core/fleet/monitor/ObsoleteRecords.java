@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds obsolete records: the records of nodes that are no longer in the node table, and the records of targets that no
- * node knows. Has no side effects.
+ * Finds obsolete records. A node's records are obsolete if the node is no longer in the node table. A target's records
+ * are obsolete if no node has a definition of the target. Has no side effects.
  */
 final class ObsoleteRecords {
 
@@ -73,8 +73,9 @@ final class ObsoleteRecords {
     }
 
     /**
-     * Returns true if the key belongs to a check on a renamed node that has not yet migrated its records. Such a node
-     * keeps its old name in its {@link Prober} record until it has made the writes of {@link RenamedChecks}.
+     * Returns true if the key belongs to a check on a renamed node that has not yet migrated its check records to the
+     * new name. Such a node can be recognized by its {@link Prober} record, which keeps the old name until the node has
+     * made the writes that {@link RenamedChecks} computes.
      */
     private static boolean awaitsRename(String key, RegistrySnapshot records) {
         return LocalCheck.isLocalCheck(key)
@@ -85,9 +86,9 @@ final class ObsoleteRecords {
     }
 
     /**
-     * Returns true if a service's desired state must be kept although no node knows the service. The service may
-     * reappear when a replacement server joins. Without the desired state, the service would then revert to the role in
-     * its settings, or be restarted although an operator has stopped it.
+     * Returns true if a service's desired state must be kept although no node has a definition of the service. The
+     * service may reappear when a replacement server joins. If the desired state had been deleted, the service would
+     * then revert to the role in its settings, or be restarted although an operator has stopped it.
      */
     private static boolean outlastsNodes(String key, FleetView view) {
         DesiredServiceState desired = view.records().desiredState(key);
@@ -98,13 +99,12 @@ final class ObsoleteRecords {
     }
 
     /**
-     * Returns true if the record of a master service must be kept although no node knows the service. A master keeps
-     * running while its AWA server is being replaced. During that time, its record prevents other services from being
-     * promoted.
+     * Returns true if the state record of a master service must be kept although no node has a definition of the
+     * service. The master keeps running while the AWA server that defined it is being replaced. During that time, the
+     * record prevents other services from being promoted.
      *
      * <p>The record is always kept if an action has assigned the master role. If the role comes only from the settings,
-     * the record is not needed in two cases: no other service could be promoted, or the settings now name another
-     * master.
+     * the record is kept unless no other service could be promoted, or the settings now name another master.
      */
     private static boolean isNeededAsMaster(String key, Set<String> known, FleetView view) {
         RegistrySnapshot records = view.records();

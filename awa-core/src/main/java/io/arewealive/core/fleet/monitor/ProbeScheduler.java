@@ -35,8 +35,8 @@ final class ProbeScheduler {
 
     private static final long NEVER = Long.MAX_VALUE;
     /**
-     * How long after its timeout a hung probe is abandoned, so that the service can be probed on another thread. This
-     * delay triples with each abandoned probe of the service.
+     * How long a probe may keep running past its timeout before the probe is abandoned. The service can then be probed
+     * on another thread. This delay triples with each abandoned probe of the service.
      */
     private static final Duration ABANDON_TIMEOUT = Duration.ofSeconds(10);
 

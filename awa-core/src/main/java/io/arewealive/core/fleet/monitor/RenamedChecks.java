@@ -15,7 +15,7 @@ final class RenamedChecks {
 
     /**
      * Returns the writes that are still needed to migrate the checks to the node's new name. The node makes these
-     * writes before it updates its own {@code Prober} record. That record therefore keeps the old name until the
+     * writes before it updates its own {@code Prober} record, so the {@code Prober} record keeps the old name until the
      * migration is complete.
      */
     static List<KvWrite> writes(RegistrySnapshot records, String previous, String name) {

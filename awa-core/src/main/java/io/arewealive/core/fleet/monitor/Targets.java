@@ -142,7 +142,8 @@ final class Targets {
             if (!definition.actions().isEmpty()) {
                 actions.put(key, definition.actionNames());
             }
-            // Store no fingerprints for checks, because a check has the same definition on all nodes.
+            // A fingerprint lets nodes detect that their probe settings differ. Checks need no fingerprint, because a
+            // check has the same definition on all nodes.
             if (definition.level() != Level.CHECKS && !definition.fingerprint().isEmpty()) {
                 fingerprints.put(key, definition.fingerprint());
             }

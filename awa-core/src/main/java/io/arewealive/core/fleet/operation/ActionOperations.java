@@ -104,8 +104,8 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the initial progress of a new action. If the queue has a failed action with the same {@link ActionOrder},
-     * the new action starts as a retry of that action.
+     * Returns the initial progress of a new action. If the queue has a failed action with the same type and target (an
+     * equal {@link ActionOrder}), the new action starts as a retry of the failed action.
      */
     private static ActionProgress initialProgress(ActionRequest request, Collection<Action> queued, Instant now) {
         return queued.stream()
@@ -116,8 +116,9 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the id of the action that a new action must wait for. Actions with the same condition run one after the
-     * other, and so do unconditional actions on the same target.
+     * Returns the id of the action that a new action must wait for. An action with a start condition waits for the
+     * latest action that has the same condition. An action without a start condition waits for the latest action on the
+     * same target that has no condition either.
      */
     private static OptionalLong predecessor(
             ActionRequest request, Collection<StoredRecord<Action>> queued, List<Action> added) {
@@ -134,8 +135,9 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the writes that delete the failed actions that are replaced by new actions. A new action replaces a
-     * failed action with the same {@link ActionOrder}. A failed action is kept if other actions wait for it.
+     * Returns the writes that delete the failed actions that new actions replace. A new action replaces a failed action
+     * with the same type and target (an equal {@link ActionOrder}). A failed action is kept if other actions wait for
+     * it.
      */
     private static List<KvWrite> replaced(List<Action> added, SortedMap<Long, StoredRecord<Action>> queued) {
         List<KvWrite> writes = new ArrayList<>();
@@ -178,8 +180,10 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Removes an action, and lets the actions that wait for it continue. Removing a failed demote is the operator's
-     * confirmation that the service is no longer a master, so its role is set to slave.
+     * Removes an action. Any actions that were waiting for the removed action can then continue.
+     *
+     * <p>By removing a failed demote action, the operator confirms that the service is no longer a master. The
+     * service's role is therefore set to slave.
      */
     public Action forget(long id) {
         return change(id, "continues without", (action, queued) -> {

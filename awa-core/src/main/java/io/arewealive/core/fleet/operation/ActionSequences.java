@@ -41,8 +41,9 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     /**
-     * Returns the requests for one action on a service. If the action needs the service's instance and that instance is
-     * down, the requests first start the instance and, for a start action, bootstrap the service.
+     * Returns the requests for one action on a service. If the action needs the service's instance (the machine that
+     * runs the service) and the instance is down, a request to start the instance comes first. For a start action, a
+     * request to bootstrap the service follows.
      */
     List<ActionRequest> of(ActionType type, ServiceStatus service) {
         var order = new ActionOrder(Level.SERVICES, type, service.name());
@@ -142,9 +143,12 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     /**
-     * Rejects a rolling restart for which no successor of the master was found. The restart is rejected only if the
-     * master is serving and at least one slave has a promote command. Such a group is expected to have a master
-     * throughout the restart. Also, if the master lost its data in the restart, the slaves would replicate that loss.
+     * Rejects a rolling restart that would leave a group without its master. Called when no slave was found that can
+     * take over from the master.
+     *
+     * <p>The restart is rejected only if the master is serving and at least one slave has a promote command, because
+     * such a group is expected to have a master throughout the restart. Also, if the master lost its data in the
+     * restart, the slaves would replicate that loss.
      */
     private void requireNoSuccessorExpected(ServiceStatus master, List<ServiceStatus> slaves) {
         List<String> promotable = slaves.stream()

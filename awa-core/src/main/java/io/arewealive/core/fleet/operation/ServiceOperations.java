@@ -215,8 +215,8 @@ public record ServiceOperations(OperationContext context) {
                             context.status().get(), context.clock().get())
                     .masterRules()
                     .isMaster(key);
-            // Delete the state record here only for a master. The state records of other services are deleted
-            // automatically.
+            // Only a master's state record has to be deleted here. The monitoring loop deletes the state record of any
+            // other service once no node has a definition of the service.
             if (isMaster && (revision != 0 || !registry.isMonitorable(key))) {
                 writes.add(ServiceRecords.STATES.deleteAt(registry.stateRevision(key), key));
                 registry.state(key)
@@ -224,7 +224,8 @@ public record ServiceOperations(OperationContext context) {
                         .ifPresent(events::add);
             }
             // Keep the desired state if any node has commands for the service. Commands can be configured only in a
-            // node's settings, so the service is also defined there and still exists after this deletion.
+            // node's settings. A service with commands is therefore also defined in those settings, and still exists
+            // after its stored definition is deleted.
             boolean hasCommands = registry.allProbers().stream()
                     .anyMatch(prober ->
                             !prober.actions().getOrDefault(key, List.of()).isEmpty());

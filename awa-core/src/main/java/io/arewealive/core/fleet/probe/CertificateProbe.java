@@ -89,7 +89,7 @@ final class CertificateProbe implements ObservingProbe {
 
         /**
          * Returns true if the server asked for a client certificate. The method tests whether the server has sent its
-         * supported signature algorithms, which a server sends only as part of that request.
+         * supported signature algorithms, because a server sends them only when it asks for a client certificate.
          */
         boolean wasClientCertificateRequested() {
             return session instanceof ExtendedSSLSession begun

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Probes an instance. The instance counts as running when its provider reports it as running and it is reachable. While
- * it is reported as running but is not reachable, it is pending.
+ * Probes an instance. The instance counts as running if its provider reports it as running and the instance is
+ * reachable. If the provider reports it as running but the instance is not reachable, the state is pending.
  */
 public final class InstanceProbe implements Probe {
 

@@ -49,8 +49,9 @@ final class JdbcProbe implements ObservingProbe {
     private static final int MAX_CONNECT_MILLIS = 10_000;
 
     /**
-     * The result for a query that timed out or was canceled after a successful login. It justifies no restart, because
-     * a restart would abort whatever holds the blocking lock, such as a schema migration.
+     * The result for a query that timed out or was canceled after a successful login. This result does not justify a
+     * restart. The query may be waiting for a lock, and a restart would abort the work that holds the lock, such as a
+     * schema migration.
      */
     private static final Observation SLOW_QUERY = Observation.of(
             StateCode.STATEMENT_FAILED,
@@ -168,8 +169,8 @@ final class JdbcProbe implements ObservingProbe {
                 return Observation.HEALTHY;
             }
         }
-        // If the probe was using a fallback query (any default query except the first), a query error does not justify
-        // a restart. Such a server is restarted only if it does not respond.
+        // Some databases reject the first default query, so the probe falls back to another default query. An error in
+        // such a fallback query does not justify a restart. These databases are restarted only if they do not respond.
         boolean needsRestart = !isRejected
                 && first.equals(queries.get(0))
                 && (JdbcErrors.hasKnownClass(e) || !isValid(connection, seconds));

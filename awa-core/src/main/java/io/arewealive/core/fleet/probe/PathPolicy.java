@@ -69,7 +69,8 @@ record PathPolicy(Optional<Path> real, Optional<Path> root, boolean missing, Str
 
     /**
      * Returns true if the deepest existing ancestor of a missing path is inside an allowed directory. Without this
-     * test, a symbolic link could reveal which files are missing outside the allowed directories.
+     * test, a check could follow a symbolic link out of the allowed directories and reveal which files are missing
+     * there.
      */
     private static boolean isMissingInside(Path path, List<Path> roots) throws IOException {
         Path last = path;

@@ -124,9 +124,9 @@ final class ProcessProbe implements HostProbe {
     }
 
     /**
-     * Returns true if the process title, such as "nginx: master process", starts with the program's file name. A title
-     * does not show the program's directory. It is therefore used only if the path of the executable is hidden, as it
-     * is for another user's process.
+     * Returns true if the process title, such as "nginx: master process", starts with the program's file name. The
+     * title is used only if the path of the executable is hidden, as it is for another user's process. The path is
+     * preferred because a title does not show the program's directory.
      */
     private static boolean hasTitle(ProcessHandle process, String line, String program) {
         return line.startsWith(program.substring(program.lastIndexOf('/') + 1) + ": ")

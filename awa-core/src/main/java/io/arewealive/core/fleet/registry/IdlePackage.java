@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A reason why a failover package is not running, or does not need to run. The reason explains failures of the
- * package's services, so these failures raise no alerts. If the reason is itself a problem, that problem is reported
- * for the package.
+ * A reason why a failover package is not running, or does not need to run. While the reason applies, failures of the
+ * package's services are expected and raise no alerts. If the reason is itself a problem, the problem is reported for
+ * the package instead of its services.
  *
  * @param until when the reason expires
  */

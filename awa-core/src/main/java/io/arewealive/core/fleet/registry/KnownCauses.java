@@ -49,8 +49,8 @@ public final class KnownCauses {
     }
 
     /**
-     * Returns a known cause if the service may still be starting: it was monitored before its host rebooted, and has
-     * not been seen running since.
+     * Returns a known cause, which explains a failure, if the service may still be starting. That is the case if the
+     * service was monitored before its host rebooted, and has not been seen running since the reboot.
      *
      * @param lastHealthy when this node last saw the service running, or any earlier time
      */

@@ -21,18 +21,21 @@ final class ReachabilityProblems {
     private static final int MAX_LISTED = 5;
 
     /**
-     * The extra time before a node is reported as unable to reach a service, counted from when the service's state
-     * becomes stable. If the node can reach the service again, it uses this time to resume monitoring the service, and
-     * is not reported.
+     * The extra delay before a node is reported as unable to reach a service. The delay starts when the service's state
+     * counts as stable ({@link ServiceRecord#steadyFrom}).
+     *
+     * <p>A node that cannot reach a service hands the monitoring over to another node. The original node takes the
+     * monitoring back only when it reaches the service again and the service's state is stable. This delay gives the
+     * original node time to do so, and thereby to avoid being reported.
      */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
     private ReachabilityProblems() {}
 
     /**
-     * Returns the time from which a node that cannot reach this service is reported as having a network problem. Before
-     * that time, the node's network may be fine: the node may have failed to reach the service, and handed it over to
-     * another node, only because the service itself was recently down.
+     * Returns the time from which a node that cannot reach this service is reported as having a network problem. The
+     * report waits until then because the node's network may be fine. If the service itself was recently down, the
+     * outage alone explains why the node failed to reach the service and handed the monitoring over to another node.
      */
     static Instant shownFrom(ServiceRecord record) {
         return record.steadyFrom().plus(MARGIN);

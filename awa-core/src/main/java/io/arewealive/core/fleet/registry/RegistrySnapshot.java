@@ -100,8 +100,9 @@ public record RegistrySnapshot(
     }
 
     /**
-     * Returns false if the key belongs to a check that is no longer scheduled on its node, and true for all other keys.
-     * The state of an unscheduled check is deleted a moment later.
+     * Returns false if the key belongs to a check that is no longer scheduled on the node that the key names. Returns
+     * true for all other keys. Such a key can still exist, because a check's state is deleted only a moment after the
+     * check is unscheduled.
      */
     boolean isScheduledOrNoCheck(String key) {
         return Level.of(key) != Level.CHECKS

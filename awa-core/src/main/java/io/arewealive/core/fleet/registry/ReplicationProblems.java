@@ -95,9 +95,9 @@ public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot acti
     }
 
     /**
-     * Returns true if AWA manages the roles in the service's group, that is, if the role is master or slave and the
-     * group has a promote or demote command. In other groups, another program such as Redis Sentinel may change the
-     * roles.
+     * Returns true if AWA manages the roles in the service's group. Two conditions must hold: the given role is master
+     * or slave, and a service of the group has a promote or demote command. In other groups, another program such as
+     * Redis Sentinel may change the roles.
      */
     private boolean isRoleManaged(String key, String role) {
         return (role.equals(ServiceInfo.MASTER) || role.equals(ServiceInfo.SLAVE))

@@ -96,10 +96,12 @@ public final class ServiceProblems {
     }
 
     /**
-     * Returns the state that determines whether a target has a problem, and how severe it is. This is normally the
-     * displayed state. If the target is displayed as starting and has no known cause, a retry or a repair is in
-     * progress. In that case, the method returns the failure that the probe found, so that the "starting" state does
-     * not hide the failure.
+     * Returns the state that determines whether a target has a problem, and how severe the problem is. This is normally
+     * the displayed state.
+     *
+     * <p>The exception is a target that is displayed as starting although no known cause, such as maintenance, explains
+     * its failure. A retry or a repair is then in progress. The method returns the failure that the probe found, so
+     * that the "starting" state does not hide the failure.
      */
     private static StateCode judged(StateCode shown, Optional<StateCode> probed, Optional<String> cause) {
         return shown == StateCode.STARTING && cause.isEmpty()
@@ -173,9 +175,9 @@ public final class ServiceProblems {
     }
 
     /**
-     * Returns true if the services with this kind and cluster are meant to form a group. Returns false if they are
-     * grouped only by chance, which means that they have no cluster name, no promote command, and the default kind. The
-     * default kind is the probe type, or "service" for a service added in Java.
+     * Returns true if the services with this kind and cluster are meant to form a group. Returns false if the services
+     * share their kind only by chance. That is assumed if they have no cluster name, no promote command, and the
+     * default kind. The default kind is the probe type, or "service" for a service added in Java.
      */
     private static boolean isIntended(String kind, String cluster, List<ServiceStatus> services) {
         boolean isDefaultKind = kind.equals("service") || Probes.KINDS.contains(kind);

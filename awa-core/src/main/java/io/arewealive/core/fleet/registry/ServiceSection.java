@@ -185,8 +185,9 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns the relevant properties of all nodes. The node table is scanned at most once a second for each status. An
-     * unchanged result is the same list as before, which makes the comparison with the cached input fast.
+     * Returns the relevant properties of all nodes. The node table is scanned again only if the status has a different
+     * table, or the clock has reached the next second. If the properties are unchanged, the method returns the same
+     * list instance as before, so that the caller's comparison with its cached input is fast.
      */
     @SuppressWarnings("ReferenceEquality") // comparing two node tables would scan them
     private List<RelevantNode> relevantNodes(ClusterStatus status, Instant now) {
@@ -361,9 +362,9 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns a placeholder cause that keeps a failure muted until the monitoring node updates the record. The
-     * placeholder is needed if the known cause of the failure, such as maintenance, no longer applies, but the record
-     * is still marked as suppressed.
+     * Returns a placeholder cause if the record is still marked as suppressed although the known cause of the failure,
+     * such as maintenance, no longer applies. The placeholder keeps the failure muted until the monitoring node updates
+     * the record.
      */
     private static Optional<String> remainingCause(
             String key, ServiceRecord record, RegistrySnapshot page, ClusterStatus status, Instant now) {
@@ -375,9 +376,11 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns the time since which the state has been unknown. For a check, that is when the check's node went offline.
-     * For other resources, and for checks while there is no quorum, it is the most recent time at which any node went
-     * offline. The result is never earlier than the start of the stored state.
+     * Returns the time since which the state has been unknown. For a check, this is the time when the check's node went
+     * offline. For a service or an instance, this is the most recent time when any node went offline. Without a quorum,
+     * a check is treated like a service.
+     *
+     * <p>The result is never earlier than the time when the stored state began.
      */
     private static Instant unknownSince(String key, ServiceRecord record, ClusterStatus status) {
         boolean isOfOneNode = status.quorum() && Level.of(key) == Level.CHECKS;
@@ -397,8 +400,9 @@ public final class ServiceSection {
     }
 
     /**
-     * Returns the state to show instead of the probed state, if any. That is the state of a running action, "delayed"
-     * while a start waits for the instance, or "stopped" if an action has stopped the resource.
+     * Returns the state to show instead of the probed state, if any. While an action is running, the result is the
+     * state for that action, such as "starting". Otherwise, a resource that is not running is shown as "delayed" while
+     * its start action waits for the instance, or as "stopped" if an action has stopped the resource.
      */
     private static Optional<StateCode> overridingState(
             String key, ServiceRecord record, RegistrySnapshot page, ActionsSnapshot actions) {

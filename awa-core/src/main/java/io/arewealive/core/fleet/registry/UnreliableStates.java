@@ -81,8 +81,9 @@ final class UnreliableStates {
     }
 
     /**
-     * Returns a problem for each machine that has stopped unexpectedly. Otherwise the stop would go unnoticed, because
-     * a stopped machine is normally assumed to be intentional and mutes the alerts of its services.
+     * Returns a problem for each machine that has stopped unexpectedly. Without this problem, the stop would go
+     * unnoticed: AWA normally assumes that a machine was stopped on purpose, and mutes the alerts of the machine's
+     * services.
      */
     static List<Problem> stoppedUnexpectedly(
             Map<String, ServiceRecord> records, RegistrySnapshot page, ClusterStatus status, Instant now) {

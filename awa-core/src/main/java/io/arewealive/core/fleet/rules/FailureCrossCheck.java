@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Lets another node probe a service before a connection failure is reported. Otherwise, a node with a broken network
- * route would report a failure of every service that it monitors. Not thread-safe.
+ * Hands the monitoring of a service over to another node when this node cannot connect to the service, so that the
+ * other node probes the service before a failure is reported. Otherwise, a node with a broken network route would
+ * report a failure of every service that it monitors. Not thread-safe.
  *
- * <p>The original node keeps probing after the handover. It takes the service back when it can reach the service again
- * and the state is stable, so that a series of outages is counted by a single node.
+ * <p>This node keeps probing after the handover. It takes the monitoring back when it can reach the service again and
+ * the service's state is stable. Waiting for a stable state ensures that a single node counts a series of outages.
  */
 final class FailureCrossCheck {
 

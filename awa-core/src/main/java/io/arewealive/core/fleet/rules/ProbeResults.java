@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /**
  * Derives the confirmed state of a service from its probe results. The running state is confirmed immediately. Any
- * other state is confirmed only after the first failure has been followed by as many further failures as the service
- * has retries ("State Types", Nagios Core 4 documentation).
+ * other state is confirmed only after the first failed probe and all retries have failed ("State Types", Nagios Core 4
+ * documentation). For example, a service with two retries needs three failed probes in a row.
  */
 final class ProbeResults {
 

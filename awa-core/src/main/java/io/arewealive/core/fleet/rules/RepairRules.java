@@ -36,8 +36,8 @@ public record RepairRules(FleetView view) {
 
     /**
      * Returns the reason why an already queued automatic restart must not start. The rules were checked when the
-     * restart was queued, but that write could not be made conditional on all of them. They are therefore checked again
-     * here.
+     * restart was queued, but the write that queued the restart could not be made conditional on all rules. The rules
+     * are therefore checked again here.
      */
     public Optional<String> forbidQueuedRestart(String key) {
         return maintenanceOfNode().or(() -> ofDesiredState(key));
@@ -74,8 +74,8 @@ public record RepairRules(FleetView view) {
         if (desired.stopped()) {
             return Optional.of("a stop was requested");
         }
-        // After a restart, the service would have the role in its own configuration instead of the role that an action
-        // has assigned.
+        // Do not restart a service whose role an action has assigned. After the restart, the service would have the
+        // role in its own configuration instead.
         if (desired.role().isPresent()) {
             return Optional.of("an action has set its role");
         }
@@ -94,8 +94,10 @@ public record RepairRules(FleetView view) {
     }
 
     /**
-     * Returns true if the service runs on this node's host. If the service's host matches no node, the fact that this
-     * node has commands for the service is accepted as evidence, but only if those commands act on the local host.
+     * Returns true if the service runs on this node's host.
+     *
+     * <p>The service's configured host may not match the host of any node. The service is then assumed to run here only
+     * if this node has a restart command for the service, and that command acts on the local host.
      */
     boolean isAtHome(ServiceDefinition service) {
         String host = service.info().host();
@@ -109,11 +111,11 @@ public record RepairRules(FleetView view) {
     }
 
     /**
-     * Returns true if the service's stored state confirms the failure that this node has found. The stored state comes
-     * from the reporting node, which is the one node that stores the service's state.
+     * Returns true if the service's stored state confirms the failure that this node has found. The stored state is
+     * written by a single node, called the reporting node.
      *
-     * <p>Also returns true, without a confirmation, if another node is the reporting node and the probe examines the
-     * local host. The reporting node's result then says nothing about this node's host.
+     * <p>No confirmation is needed if the probe examines the local host and this node is not the reporting node. The
+     * method then returns true, because the reporting node's result says nothing about this node's host.
      */
     boolean isAgreed(ServiceDefinition service, boolean isReporter) {
         return (!isReporter && service.handling().local().contains(Handling.PROBE))

@@ -117,8 +117,8 @@ final class Repairs {
     }
 
     /**
-     * Returns true if the last repair attempt finished less than half a probe interval ago. The next attempt must then
-     * wait for a regular probe, instead of relying on the probe that directly follows an attempt.
+     * Returns true if the last repair attempt finished less than half a probe interval ago. The probe that directly
+     * follows an attempt must not trigger the next attempt, so the next attempt then waits for a regular probe.
      */
     boolean hasJustTried(long nanos) {
         return failure.lastAttemptNanos.isPresent()

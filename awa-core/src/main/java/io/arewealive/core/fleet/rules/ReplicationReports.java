@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class ReplicationReports {
 
     /**
-     * How long an abnormal replication state must persist to count as lasting. This is longer than a replica usually
-     * needs to reconnect after a restart or a master switch.
+     * How long an abnormal replication state must persist before it is marked as
+     * {@linkplain ReplicationRecord#isLasting lasting}. This is longer than a replica usually needs to reconnect after
+     * a restart or a master switch.
      */
     private static final long LASTING_NANOS = Duration.ofSeconds(30).toNanos();
 
     /**
-     * How long a master switch waits for a service that has stopped reporting its replication state. A replica may be
-     * slow to answer precisely because it is syncing.
+     * How long a master switch waits for a service that has stopped reporting its replication state. The wait is needed
+     * because a replica may be slow to answer while it is syncing.
      */
     private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -95,8 +96,9 @@ final class ReplicationReports {
     }
 
     /**
-     * Adds the replication state to a pending change of the service's record. If there is no pending change, returns a
-     * new change when only the replication state differs.
+     * Adds the replication state to a pending change of the service's record. If no change is pending but the
+     * replication state differs from the stored replication state, returns a new change that updates only the
+     * replication state.
      */
     Optional<ServiceEvents> addTo(Optional<ServiceEvents> change, FleetView view, long nanos) {
         String key = definition.key();
@@ -109,8 +111,9 @@ final class ReplicationReports {
         Optional<ReplicationRecord> before = stored.flatMap(ServiceRecord::replication);
         Optional<ReplicationRecord> now = stateOf(record, before).map(state -> describe(state, before, view, nanos));
         current = now.orElse(null);
-        // Do not write a change of only the replication state while the service is stopped or an action is running on
-        // it. The record may still say "running", and rewriting it would make the service appear to have started again.
+        // If only the replication state has changed, skip the write while the service is stopped or an action is
+        // running on the service. The record may still say "running", and rewriting the record would make the service
+        // appear to have started again.
         if (change.isEmpty()
                 && (now.equals(before)
                         || view.records().desiredState(key).stopped()

@@ -69,7 +69,8 @@ final class RestartDelay {
 
     /** Returns why a restart must wait. */
     Optional<String> reason(long failingSinceNanos, long nanos) {
-        // Without an answer from systemd, assume that the service and this node are starting together after a reboot.
+        // If systemd has given no answer and no probe has found the service serving yet, delay the restart. The service
+        // and this node may be starting together after a reboot.
         if (unit instanceof UnitState.Unknown && servedNanos.isEmpty() && nanos - failingSinceNanos < timeoutNanos) {
             return Optional.of("it may still be starting");
         }

@@ -228,8 +228,8 @@ public final class TargetController {
         if (isReporter && replication.takeRequest(view)) {
             decisions.add(new TargetDecision.ProbeAgain());
         }
-        // Clear a requested stop once the service responds again. Otherwise, the stop would mute a later crash of a
-        // service that was started manually or by a reboot.
+        // If a service that was stopped on request responds again, stop marking the service as stopped. The service was
+        // started manually or by a reboot, and the mark would mute a later crash.
         if (isReporter && view.records().hasRespondedSinceStop(key)) {
             decisions.add(new TargetDecision.EndStop());
         }
@@ -259,9 +259,9 @@ public final class TargetController {
         Optional<String> ofNode = rules.ofThisNode(definition);
         boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && restartDelay.beginsQuery(nanos);
         Optional<String> local = ofNode.or(() -> restartDelay.reason(failingSinceNanos.orElse(nanos), nanos));
-        // Choose the note that tells operators why the service is not restarted. Show no note while an action is
-        // running, because the status shows that action. Omit reasons that apply only to this node if another node on
-        // the service's host may restart the service.
+        // Choose the note that tells operators why the service is not restarted. A reason that applies only to this
+        // node is omitted if another node on the service's host may restart the service. No note is shown while an
+        // action is running, because the status already shows the action.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
                         .isEmpty();

@@ -85,8 +85,9 @@ public record Prober(
      * Thaler and Ravishankar, 1996).
      */
     public static Optional<Prober> of(String service, Collection<Prober> available) {
-        // Consider reachability only if every node that knows the service reports which services it cannot reach.
-        // Otherwise the nodes might not all choose the same monitor.
+        // Prefer the nodes that can reach the service. Skip this preference if a node that knows the service runs an
+        // earlier version that does not report unreachable services. Otherwise, the nodes might disagree about which
+        // node monitors the service.
         boolean isAgreed = available.stream()
                 .filter(each -> each.services().contains(service))
                 .allMatch(each -> each.unreachable().isPresent());

@@ -24,8 +24,8 @@ public enum ReplicationState {
     }
 
     /**
-     * Returns true if this replication state contradicts the given role, as for a replica with the role master. Only
-     * the roles master and slave can be contradicted.
+     * Returns true if this replication state contradicts the given role, for example if a service with the role master
+     * runs as a replica. The result is always false for roles other than master and slave.
      */
     public boolean contradicts(String role) {
         return isReplica() ? role.equals(ServiceInfo.MASTER) : this == PRIMARY && role.equals(ServiceInfo.SLAVE);

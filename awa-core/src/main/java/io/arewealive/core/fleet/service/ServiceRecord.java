@@ -124,8 +124,8 @@ public record ServiceRecord(
     }
 
     /**
-     * Returns true if the other record has the same description, presence and ties. Apart from the state, these are the
-     * fields that decisions depend on.
+     * Returns true if the other record has the same {@code info}, {@code presence} and {@code ties}. Apart from the
+     * state code, these are the only fields that decisions depend on.
      */
     public boolean hasSameFacts(ServiceRecord other) {
         return info.equals(other.info) && presence == other.presence && ties.equals(other.ties);

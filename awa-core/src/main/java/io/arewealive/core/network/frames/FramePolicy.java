@@ -9,11 +9,13 @@ import org.jgroups.util.MaxOneThreadPerSender;
 import org.jgroups.util.MessageBatch;
 
 /**
- * The message processing policy of the transport. It delivers frames on the thread that read them, so a busy pool
- * cannot delay them and each sender's order is preserved.
+ * The message processing policy of the transport. The policy delivers AWA's frames on the thread that read them. A busy
+ * thread pool therefore cannot delay frames, and each sender's frames stay in order.
  *
- * <p>JGroups processes all other messages. It keeps a queue for each member until the view changes; non-members get no
- * queue. Tests isolate nodes here, because all received messages pass through this class.
+ * <p>All other messages are left to JGroups. JGroups keeps a queue for each member until the view changes; non-members
+ * get no queue.
+ *
+ * <p>Tests use this class to isolate nodes, because all received messages pass through it.
  */
 public final class FramePolicy extends MaxOneThreadPerSender {
 

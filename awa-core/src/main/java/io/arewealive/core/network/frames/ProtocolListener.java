@@ -19,8 +19,9 @@ public interface ProtocolListener {
     void discoveryRequested(Address caller);
 
     /**
-     * Called when this node should introduce itself to a peer while the view is suspended: the peer has sent a
-     * discovery request, or this node has connected to it. The peer may know neither this node nor its cluster.
+     * Called when this node should introduce itself to a peer, because the peer may know neither this node nor its
+     * cluster. The call is made only while the JGroups view is suspended, after the peer has sent a discovery request
+     * or this node has connected to the peer.
      */
     void greetingNeeded(Address peer);
 

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the addresses at which nodes have been seen, and selects the former members that this node contacts several
- * times per second.
+ * times per second. Thread-safe.
  *
- * <p>These contacts matter when a former member has lost its data and is started as the first node. That member knows
- * no addresses, so only an incoming contact can tell it that its cluster exists. It waits for such a contact before it
- * bootstraps a new cluster. Thread-safe.
+ * <p>These contacts matter when a former member has lost its data and is started as the first node of a new cluster.
+ * The former member knows no addresses, so it can learn that its old cluster still exists only by being contacted. It
+ * waits a while for such a contact before it bootstraps a new cluster.
  */
 final class AbsentNodes {
 
@@ -48,8 +48,8 @@ final class AbsentNodes {
     private final Map<PhysicalAddress, Member> members = new BoundedMap<>(MAX_ENTRIES);
 
     /**
-     * The addresses that have sent discovery requests. They have a separate limit, because a client can claim any
-     * number of addresses, which must not displace the addresses of members.
+     * The addresses that have sent discovery requests. These addresses have their own size limit so that they cannot
+     * displace the addresses of members. A client can claim any number of addresses.
      */
     private final Set<PhysicalAddress> requesters = BoundedMap.set(MAX_REQUESTERS);
 
@@ -103,8 +103,8 @@ final class AbsentNodes {
     }
 
     /**
-     * Forgets an address that was removed from the node table, unless a member was seen at that address. The table can
-     * contain addresses at which no member was seen if this node started with an outdated copy of the table.
+     * Forgets an address that was removed from the node table, unless a member was seen at the address. An address at
+     * which no member was seen can come from an outdated copy of the node table with which this node started.
      */
     synchronized void unconfigured(PhysicalAddress address) {
         if (!wasSeen(address)) {

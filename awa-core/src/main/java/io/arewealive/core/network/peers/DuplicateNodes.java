@@ -7,10 +7,11 @@ import java.util.function.Predicate;
 import org.jgroups.Address;
 
 /**
- * Detects a node that wants to join with the id of a running member.
+ * Detects a node that wants to join with the node id of a running member.
  *
- * <p>Its data directory is a copy, or was restored from a backup while the original cluster is still running. A
- * restarted node is not affected, because the connection of its previous process has closed.
+ * <p>This happens if the joining node's data directory is a copy, or was restored from a backup while the original
+ * cluster is still running. A restarted node is not mistaken for a duplicate, because the connection to its previous
+ * process has closed.
  */
 public final class DuplicateNodes {
 

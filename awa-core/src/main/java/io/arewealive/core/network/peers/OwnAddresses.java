@@ -12,11 +12,12 @@ import org.jgroups.stack.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the configured peer addresses that lead to this node itself.
+ * Finds the configured peer addresses that refer to this node itself. Thread-safe.
  *
- * <p>These are the addresses that it listens on and the one that it advertises. The advertised host name counts even if
- * it cannot be resolved here or now resolves to another address. A name that also resolves to another address of the
- * same family is ignored, because it may refer to several nodes. Thread-safe.
+ * <p>A peer address refers to this node if this node listens on the address or advertises it. The advertised host name
+ * counts even if this node cannot resolve the name, or the name now resolves to another address. However, a name is
+ * ignored if it resolves to several addresses of the same family (IPv4 or IPv6) that do not all belong to this node.
+ * Such a name may refer to several nodes.
  */
 public final class OwnAddresses {
 
@@ -61,9 +62,12 @@ public final class OwnAddresses {
     }
 
     /**
-     * Returns whether one of the addresses to which a name resolves may belong to this node. A host usually has one
-     * address per family (IPv4 or IPv6). If the name has several addresses of the same family, any address that is not
-     * this node's own is therefore assumed to belong to another host.
+     * Returns true if {@code place} may belong to this node. {@code place} is one of the addresses in {@code all}, to
+     * which a single host name resolves.
+     *
+     * <p>A host usually has one address per family (IPv4 or IPv6). If {@code place} is the only address of its family,
+     * the result is therefore true. If there are several addresses of that family, the result is true only if
+     * {@code place} is known to be this node's address.
      */
     private boolean mayBeHere(IpAddress place, List<IpAddress> all) {
         boolean only = all.stream()

@@ -72,8 +72,9 @@ public final class PeerDiscovery extends Discovery {
     private static final int MEMBERS_ASKED_FOR_ADDRESS = 2;
 
     /**
-     * How many timeouts the initial search waits for a first response. A node that receives no response creates its own
-     * view, which must then be merged; on a busy machine, that takes longer than waiting.
+     * The maximum number of timeout periods that the initial search waits for a first response. A node that receives no
+     * response creates its own view, which must then be merged with the cluster's view. On a busy machine, the merge
+     * takes longer than waiting for a late response.
      */
     private static final int MAX_QUICK_ATTEMPTS = 10;
 
@@ -178,9 +179,9 @@ public final class PeerDiscovery extends Discovery {
     }
 
     /**
-     * Called for a new outbound connection. Sends a discovery request if a member was previously seen at that address.
-     * A new process may now be listening there. That process ignores messages that are addressed to its predecessor,
-     * and needs the request to learn of the cluster. Thread-safe.
+     * Called for a new outbound connection. Sends a discovery request if a member was previously seen at the address,
+     * because a new process may now be listening there. The new process ignores messages that are addressed to the
+     * previous process, so it needs the discovery request to learn of the cluster. Thread-safe.
      */
     public void connected(PhysicalAddress address) {
         if (absentNodes.wasSeen(address)) {
@@ -282,9 +283,9 @@ public final class PeerDiscovery extends Discovery {
         super.addResponse(response, overwrite);
         silentAddresses.responded(response.getPhysicalAddr());
         Search search = currentSearch;
-        // Mark an address as done only if the response describes a non-member. A member sends one response for each
-        // member of its view, in any order, and the search must not complete before the response for the coordinator
-        // has arrived.
+        // Stop waiting for an address only if the response describes a non-member. A member sends one response for each
+        // member of its view, in any order. Its first response must not complete the search, because the response that
+        // describes the coordinator may not have arrived yet.
         if (search != null && response.getPhysicalAddr() != null && !response.isServer()) {
             search.done(response.getPhysicalAddr());
         }

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the failure detection protocol of JGroups by forwarding the suspicions of AWA's own failure detector to the
- * JGroups membership.
+ * JGroups membership protocol.
  *
- * <p>A suspicion holds until it is withdrawn. It is repeated as long as it has no effect, because a running merge
- * discards it. A node that returns to a view is not suspected until the next round, because its heartbeats may still be
- * in transit.
+ * <p>A suspicion holds until it is withdrawn. The suspicion is repeated periodically while the suspected node is still
+ * in the view, because JGroups discards suspicions during a merge. A node that returns to the view is not suspected
+ * until the next round of repetitions, because its heartbeats may still be in transit.
  *
- * <p>This protocol detects only one case itself: a restarted process leaves its previous address in the view, under the
- * same node id. The previous address is suspected as soon as nothing listens there.
+ * <p>This protocol detects only one kind of failure itself. When a node restarts, the address of its previous process
+ * stays in the view, under the same node id. The previous address is suspected as soon as nothing listens there.
  */
 public final class SuspicionProtocol extends Protocol {
 

@@ -20,10 +20,11 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.stack.IpAddress;
 
 /**
- * Routes messages to nodes without using the JGroups view. A node that has sent a frame is reached through that
- * connection while it stays open. Any other node is reached at its address in the node table. A sender is forgotten
- * when its connection closes, so messages for a node that has restarted or moved are never addressed to its previous
- * process.
+ * Routes messages to nodes without using the JGroups view. If a node has sent a frame, messages to the node use the
+ * connection on which the frame arrived. Messages to any other node go to the node's address in the node table.
+ *
+ * <p>When a connection closes, its route is removed. Messages for a node that has restarted or moved are therefore
+ * never addressed to the node's previous process.
  *
  * <p>This class does nothing until it has been given addresses. Thread-safe.
  */

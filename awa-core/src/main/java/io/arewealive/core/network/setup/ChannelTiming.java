@@ -77,8 +77,9 @@ public record ChannelTiming(
     }
 
     /**
-     * Returns the maximum time until a running node that knows this node's address identifies itself. Each node
-     * searches for missing nodes at intervals of at most 1.5 times {@code mergeMax}.
+     * Returns the maximum time until this node receives a first message from a running node that knows this node's
+     * address. The time is based on the periodic search for missing nodes, which each node runs at intervals of at most
+     * 1.5 times {@code mergeMax}.
      */
     public Duration firstMessage() {
         return mergeMax.multipliedBy(2);

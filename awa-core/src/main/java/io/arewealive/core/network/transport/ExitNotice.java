@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A notice that a process has exited. A client without keys sends it to a node's port, before any TLS handshake or
- * frame.
+ * A notice that a node's process has exited. A client sends the notice to the port of another node, before any TLS
+ * handshake or frame, and needs no cluster keys to do so.
  *
  * <p>The notice is one line with {@code AWA-ENDED} and a secret of 64 hexadecimal digits, called the exit proof. Only
- * the process and its guard process knew the secret, so it proves that exactly this process has exited. Repeating the
- * notice has no further effect.
+ * the exited process and its guard process knew the secret, so the secret proves that exactly this process has exited.
+ * Repeating the notice has no further effect.
  */
 final class ExitNotice {
 
@@ -23,7 +23,8 @@ final class ExitNotice {
     private ExitNotice() {}
 
     /**
-     * Reads the rest of the line after the magic, and never more than that, and returns the secret.
+     * Reads the part of the line that follows {@link #MAGIC}, and returns the secret. Never reads past the end of the
+     * line.
      *
      * @throws IOException if the line is invalid
      */

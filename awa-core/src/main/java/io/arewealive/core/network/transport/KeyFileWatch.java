@@ -16,8 +16,9 @@ final class KeyFileWatch {
     static final int INTERVAL_SECONDS = 1;
 
     /**
-     * Uses the project's root logger name instead of this package's name. The launcher hides the messages of JGroups by
-     * showing only warnings for this package, which would also hide this class's other messages.
+     * Uses the project's root logger name instead of this package's name. The launcher shows only warnings for this
+     * package, to hide the messages of JGroups. With the package's name, the informational messages of this class would
+     * be hidden too.
      */
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
@@ -53,8 +54,8 @@ final class KeyFileWatch {
     }
 
     /**
-     * Returns true if the connection should be replaced now. If both nodes reconnected at the same time, both
-     * connections would be closed, so one of the two nodes waits for the next check.
+     * Returns true if the connection should be replaced now. One of the connection's two nodes waits until the next
+     * check of the key file. If both nodes reconnected at the same time, both connections would be closed.
      */
     private boolean isDue(NodeConnection connection) {
         return !server.isRenewedByPeer(connection) || !deferred.add(connection);

@@ -9,11 +9,12 @@ import java.util.Set;
 import org.jgroups.Address;
 
 /**
- * Tracks which connections belong to members of the view, and closes the connections to lost nodes.
+ * Tracks which connections belong to members of the JGroups view, and closes the connections to lost nodes.
+ * Thread-safe.
  *
- * <p>The connection to a node that has left the view is closed only if this node also considers the node lost. The view
- * may come from a coordinator with worse connectivity, and a peer takes a closed connection as a hint that the process
- * has exited. Thread-safe.
+ * <p>When a peer leaves the view, its connection is closed only if this node also considers the peer lost. The view
+ * alone is not enough, because it may come from a coordinator that has worse connectivity than this node. Closing a
+ * working connection would be harmful, because the peer would take that as a hint that this node's process has exited.
  */
 final class MemberConnections {
     private final Connections connections;

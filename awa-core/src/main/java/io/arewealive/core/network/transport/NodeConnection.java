@@ -291,7 +291,8 @@ final class NodeConnection {
         UUID clusterId = StatusRequest.readRequest(in);
         var status = answers.statusFor(host(), clusterId);
         if (status.isPresent()) {
-            // Restore the normal close, so that the response is still delivered after this side closes the socket.
+            // Turn off the immediate close (SO_LINGER 0) that TLS sockets use, so that the response is still delivered
+            // after this side closes the socket.
             socket.setSoLinger(false, 0);
             out.write(StatusRequest.encodeResponse(status.get()));
             out.flush();

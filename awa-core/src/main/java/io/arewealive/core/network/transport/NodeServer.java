@@ -179,8 +179,8 @@ final class NodeServer {
      * Closes the server and all connections once the peers have read the last packets. Waits for about {@code millis}
      * at most.
      *
-     * <p>Without the wait, a peer might write to a connection that this node has already closed, and would then lose
-     * the packets that it has not read yet. That peer would mistake a graceful leave for a crash.
+     * <p>Without the wait, a peer might write to a connection that this node has already closed. The peer would then
+     * lose the packets that it has not read yet, and would mistake this node's graceful leave for a crash.
      */
     void closeWhenRead(long millis) {
         closed = true;
@@ -383,9 +383,9 @@ final class NodeServer {
     }
 
     /**
-     * Replaces or closes a connection. The active connection to a member is first replaced by a new one and kept as a
-     * spare, to be closed later. The two nodes therefore stay connected, and neither mistakes the change for a process
-     * exit.
+     * Replaces or closes a connection. If the connection is the active connection to a member, this node first opens a
+     * new connection, and keeps the old connection as a spare that is closed later. The two nodes therefore stay
+     * connected, and neither node mistakes the change for a process exit. Any other connection is closed.
      */
     void renew(NodeConnection connection) {
         if (isMember(connection) && isActive(connection)) {

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Limits the CPU time spent on peers that are not cluster members: a fifth of one core in total, and a quarter of that
- * for a single peer.
+ * Limits the CPU time spent on peers that are not cluster members: 20% of one core for all such peers together, and 5%
+ * of one core for a single peer. Members are not limited. Thread-safe.
  *
- * <p>Costs are estimates in microseconds of CPU time. A peer can accumulate up to one second's worth of its share. A
- * peer that has used up its share is delayed, which also slows down its side of the connection. Members are not
- * limited. Thread-safe.
+ * <p>Costs are estimates in microseconds of CPU time. A peer can save up its unused share for at most one second. When
+ * a peer has used up its share, this node delays the work for the peer, which also slows down the peer's side of the
+ * connection.
  */
 final class NonMemberLimits {
 

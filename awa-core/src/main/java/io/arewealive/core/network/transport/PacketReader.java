@@ -19,9 +19,9 @@ import org.jgroups.util.SeqnoList;
 import org.jgroups.util.Util;
 
 /**
- * Parses one JGroups message from a packet. Accepts only what this stack sends: single messages with bytes, without a
- * payload, or with a list of sequence numbers. Everything else remains unparsed, in particular Java serialization.
- * Every length is checked before memory is allocated.
+ * Parses one JGroups message from a packet. Accepts only the kinds of message that AWA's protocol stack sends: a single
+ * message whose payload is a byte array, a list of sequence numbers, or absent. Everything else remains unparsed, in
+ * particular Java serialization. Every length is checked before memory is allocated.
  */
 public record PacketReader(Optional<Message> message, boolean multicast, Optional<String> problem) {
 
@@ -31,8 +31,9 @@ public record PacketReader(Optional<Message> message, boolean multicast, Optiona
     private static final int MIN_PACKET = 3;
 
     /**
-     * The first three bytes of the TLS alert that a node with keys sends to a node without keys. The receiver reads
-     * them as part of a packet length, but no valid packet is that long.
+     * The first three bytes of the TLS alert that a node with keys sends to a node without keys. The node without keys
+     * reads these bytes as the start of a packet length. They can still be recognized, because no valid packet is that
+     * long.
      */
     private static final int TLS_ALERT = 0x15_03_03;
 

@@ -72,9 +72,9 @@ public final class TcpTransport extends TP
     private static final int MAX_NON_MEMBER_ADDRESSES = 1_024;
 
     /**
-     * The factor by which the handshake timeout is extended while the view is suspended, as in a large cluster. After a
-     * partition, many nodes need new connections at once. A handshake that times out on a busy host has already used
-     * its CPU time and is then repeated, which can keep the host overloaded forever.
+     * The factor by which the handshake timeout is extended while the JGroups view is suspended, which is the case in a
+     * large cluster. After a partition, many nodes need new connections at once. With a short timeout, handshakes on a
+     * busy host would use CPU time, time out, and be repeated. That could keep the host overloaded forever.
      */
     private static final int LARGE_CLUSTER_PATIENCE = 10;
 
@@ -149,8 +149,9 @@ public final class TcpTransport extends TP
     }
 
     /**
-     * Lets discovery, merging and retransmission run at their normal intervals for a while, unless the view is
-     * suspended. In a large view, only the oldest members do this, because they suffice to find other nodes.
+     * Wakes the {@link RestingTimer}, so that discovery, merging and retransmission run at their normal intervals for a
+     * while. Does nothing while the view is suspended. In a large view, only the oldest members wake their timers,
+     * because a few members are enough to find other nodes.
      */
     public void wakeTimerIfSenior() {
         if (isSenior && !viewMode.isSuspended()) {
@@ -407,8 +408,9 @@ public final class TcpTransport extends TP
     }
 
     /**
-     * Records the physical address of a frame's sender, so that the sender can be answered without a common view. While
-     * the view is suspended, this is done for all messages.
+     * Records the physical address of a frame's sender, so that this node can answer even if the sender is not in its
+     * JGroups view. While the view is suspended, the sender's address is recorded for every message, not only for
+     * frames.
      */
     private void learnAddress(Message message, NodeConnection from) {
         Address sender = message.getSrc();

@@ -40,9 +40,10 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
     }
 
     /**
-     * Submits a command and waits for its outcome. The id prevents the command from being executed twice. If
-     * {@link #newCommandId} did not create the id, as with an older client, this protection lasts only while the
-     * cluster stores the command's outcome.
+     * Submits a command and waits for its outcome. The id prevents the command from being executed twice.
+     *
+     * <p>An id may come from a source other than {@link #newCommandId}, such as an older client. Such an id prevents a
+     * second execution only as long as the cluster stores the command's outcome.
      */
     public Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
@@ -50,8 +51,9 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
         Duration left = calls.startup().await(timeout);
         Outcome outcome = send(id, command, left);
         if (isEarlyId && outcome instanceof Outcome.Unknown unknown && unknown.forgotten()) {
-            // The id was created before this node knew the commit index, so the cluster mistook the command for an old
-            // retry. Retry with a new id. This is safe, because the cluster never applies the command under the old id.
+            // The id was created during startup, before this node knew the commit index. The id therefore looked old,
+            // and the cluster mistook the command for a retry whose outcome is no longer stored. Retry with a new id.
+            // This is safe, because the cluster never applies the command under the old id.
             return send(newCommandId(), command, left);
         }
         return outcome;

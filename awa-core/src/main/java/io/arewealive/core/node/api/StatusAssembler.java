@@ -238,10 +238,10 @@ public final class StatusAssembler {
 
     /**
      * Returns the status to use when interpreting the replicated records of exclusive work, such as jobs and packages.
-     * This node's records become outdated if writes are stalled or its log is not writable. The records are then as
-     * unreliable as without a quorum, so the result is a copy of the status that shows no quorum.
+     * If writes are stalled or this node's log is not writable, this node's records become outdated, just as they do
+     * without a quorum. The result is then a copy of the status with the quorum flag set to false.
      *
-     * <p>That copy is never published, because the quorum flag also controls fencing, readiness and whether this node
+     * <p>The copy is never published, because the quorum flag also controls fencing, readiness and whether this node
      * claims work.
      */
     private static ClusterStatus forRecords(ClusterStatus status) {

@@ -68,8 +68,9 @@ public final class Restoration {
     }
 
     /**
-     * Restores the backup into an empty directory, and reads it back as a starting server would. No node is started,
-     * because it would contact the nodes of the running cluster. May be called once, instead of {@link #into}.
+     * Restores the backup into an empty directory, and reads the directory back as a starting server would. No node is
+     * started, because a started node would contact the nodes of the running cluster. Call this method at most once,
+     * and do not also call {@link #into}.
      *
      * @throws BadBackupException if the restored data differs from the backup
      */

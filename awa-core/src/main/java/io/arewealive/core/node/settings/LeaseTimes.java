@@ -52,8 +52,9 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
      * Returns true if this node may extend its lease to cope with CPU starvation, under the given cluster-wide
      * settings. An explicitly configured lease or profile forbids the extension.
      *
-     * <p>If this node's configuration has a non-default lease, the extension is forbidden only after the cluster has
-     * adopted that setting. Otherwise, the node would have to use the short default lease during a rollout.
+     * <p>However, a non-default lease in this node's own configuration forbids the extension only after the cluster has
+     * adopted that lease as a cluster-wide setting. Otherwise, this node would be held to the short default lease
+     * during a rollout.
      */
     public boolean leavesChoice(Map<String, String> cluster) {
         return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));

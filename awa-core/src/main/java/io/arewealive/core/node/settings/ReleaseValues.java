@@ -18,10 +18,12 @@ import java.util.stream.Collectors;
  * The cluster-wide settings that a release of the application configures: either the values of one instance, or the
  * values on which all instances agree.
  *
- * @param hasDatabase whether the instances use a discovery table. Without a discovery table, the values include only
- *     the {@linkplain LeaseTimes lease} and {@code awa.min-instances}, a setting that never stops work. Other settings
- *     are left out because their values could come from a forgotten line in a configuration file, and adopting a
- *     shorter timeout could get hosts fenced
+ * <p>Without a discovery table, the values include only the {@linkplain LeaseTimes lease} and
+ * {@code awa.min-instances}, which is safe to adopt because it never stops work. Other settings are left out because
+ * their values could come from a forgotten line in a configuration file. Adopting a shorter timeout from such a line
+ * could get hosts fenced.
+ *
+ * @param hasDatabase whether the instances use a discovery table
  */
 record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
@@ -36,8 +38,8 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
             fields -> new ReleaseValues(fields.flag("database"), texts(fields.object("values"))));
 
     /**
-     * The placeholder for a value that was already in use before the instances first agreed on it. Replacing the
-     * placeholder does not count as a change.
+     * The placeholder for the previous value of a setting that was already in use before the instances first agreed on
+     * a value. When an actual value replaces the placeholder, the setting does not count as changed.
      */
     private static final String UNKNOWN = "";
 
@@ -72,9 +74,9 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /**
-     * Returns a substitute for the {@link #AGREED} record if the cluster has none, as after an upgrade. The substitute
-     * contains {@link #UNKNOWN} for each setting that both the cluster and at least one instance have set. For such a
-     * setting, there is no way to tell whether the release has changed it.
+     * Returns a substitute for the {@link #AGREED} record if the cluster has no such record, as after an upgrade. If a
+     * setting is stored in the cluster and is also configured on at least one instance, there is no way to tell whether
+     * the release has changed the setting. The substitute contains {@link #UNKNOWN} for each such setting.
      */
     static ReleaseValues assumed(List<ReleaseValues> instances, Map<String, String> stored) {
         Map<String, String> values = new TreeMap<>();
@@ -84,9 +86,9 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
     }
 
     /**
-     * Returns the previous values, updated with the values that all instances now have. If the instances have stopped
-     * setting a value, the previous value is kept, because an instance may be a one-off command that runs without any
-     * settings.
+     * Returns the previous values, updated with the values that all instances now have. If the instances no longer
+     * configure a setting, the setting keeps its previous value. A missing setting does not count as removed, because
+     * an instance may be a one-off command that runs without any settings.
      */
     ReleaseValues agreedWith(List<ReleaseValues> instances, ReleaseValues previous) {
         Map<String, String> agreed = new TreeMap<>(previous.values);

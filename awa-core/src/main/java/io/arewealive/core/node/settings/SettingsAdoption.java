@@ -37,12 +37,13 @@ import java.util.stream.Stream;
 /**
  * Applies the cluster-wide settings that a release of the application has changed, once all instances have the new
  * values. This is called adoption. A cluster that is stored in a database persists across releases, so without adoption
- * it would keep the settings of the first release forever. Clusters without a database adopt only
+ * the cluster would keep the settings of the first release forever. Clusters without a database adopt only
  * {@linkplain ReleaseValues two settings}.
  *
- * <p>While the Raft leader's configuration differs from the {@link ReleaseValues#AGREED} record, the leader asks all
- * nodes for their values whenever the set of nodes changes. The leader stores the settings first and that record last,
- * so that another leader can complete an interrupted adoption.
+ * <p>The {@link ReleaseValues#AGREED} record holds the last values on which all instances agreed. While the Raft
+ * leader's configuration differs from this record, the leader asks all nodes for their values whenever the set of nodes
+ * changes. The leader stores the changed settings first and updates the record last, so that another leader can
+ * complete an interrupted adoption.
  */
 public final class SettingsAdoption implements AutoCloseable {
 
@@ -205,8 +206,9 @@ public final class SettingsAdoption implements AutoCloseable {
     }
 
     /**
-     * Stores this node's values for the given keys, and returns false if that must be retried. Refused values are tried
-     * again after each success, because a value may be valid only after another value has been set.
+     * Stores this node's values for the given keys. Returns false if the caller must try again later. If the cluster
+     * refuses a value, the value is tried again each time another value has been stored, because one value may be valid
+     * only after another value has been set.
      */
     private boolean adopt(Set<String> keys) throws InterruptedException {
         Set<String> open = new TreeSet<>(keys);

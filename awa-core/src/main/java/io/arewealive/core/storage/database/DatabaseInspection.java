@@ -104,9 +104,9 @@ final class DatabaseInspection {
     /**
      * Compares a page of changes with the current rows of their nodes.
      *
-     * <p>A node row stores the version of the change that produced it. That change must match the row, and older
-     * changes are skipped. A newer change is an error, because the row has missed it. If the node has no row, its last
-     * change must be a deletion.
+     * <p>A node row stores the version of the change that produced the row. A change with this version must match the
+     * row. A change with an older version is skipped. A change with a newer version is an error, because the change was
+     * never applied to the row. If a node has no row, the node's last change must be a deletion.
      */
     private void compareWithNodes(List<ChangeRow> page) {
         List<String> ids = page.stream().map(row -> row.nodeId).distinct().toList();

@@ -43,8 +43,8 @@ final class FileBackend implements StoreBackend {
     private long committedLogBytes = Long.MAX_VALUE;
 
     /**
-     * True if the damaged database cannot be closed. HSQLDB then keeps its path in use until this process exits, so the
-     * new database stays in {@code db.new}.
+     * True if the damaged database cannot be closed. HSQLDB then keeps the damaged database's path in use until this
+     * process exits, so the new database cannot be renamed and stays in {@code db.new}.
      */
     private boolean cannotClose;
 
@@ -161,9 +161,10 @@ final class FileBackend implements StoreBackend {
     /**
      * {@inheritDoc}
      *
-     * <p>This method also truncates the transaction log to the last successful commit. Without that, a transaction that
-     * failed on a full disk could be partly committed. If disk space has become available again, closing the database
-     * flushes the rest of that transaction, possibly including its COMMIT but not all of its rows.
+     * <p>This method also truncates the transaction log to the last successful commit. Without the truncation, a
+     * transaction that failed on a full disk could be partly committed: if disk space has become available again,
+     * closing the database writes the rest of the failed transaction to the log. The log may then contain the
+     * transaction's COMMIT but not all of its rows.
      */
     @Override
     public void abandon(Database database) {

@@ -15,8 +15,9 @@ public final class PoolEviction {
     private static final List<String> DISCARD_ABORTED = List.of(
             "com.zaxxer.hikari.", "org.apache.commons.dbcp2.", "org.apache.tomcat.dbcp.", "com.mchange.v2.c3p0.");
 
-    // Agroal and Tomcat's JDBC pool hand out an aborted connection again. AWA does not depend on them, so it calls
-    // their eviction methods by reflection.
+    // The connection classes of Agroal and of Tomcat's JDBC pool. These pools would hand out an aborted connection
+    // again, so AWA calls their own eviction methods. The calls use reflection, because the pools are not dependencies
+    // of AWA.
     private static final String OF_AGROAL = "io.agroal.pool.wrapper.ConnectionWrapper";
     private static final String OF_TOMCAT = "org.apache.tomcat.jdbc.pool.PooledConnection";
 

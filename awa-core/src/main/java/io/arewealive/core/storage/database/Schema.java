@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * Defines, creates and drops the tables of the store. The text columns are deliberately wide, because a value that does
- * not fit would stop the store permanently. The length of every text was already limited when it was received.
+ * not fit would stop the store permanently. The columns do not need to limit the length of a text, because every text
+ * was already limited when the node received it.
  *
  * @param prefix the prefix of all table names; empty in a database that only this node uses
  * @param create {@code CREATE CACHED TABLE} if rows must not be kept on the heap, otherwise {@code CREATE TABLE}

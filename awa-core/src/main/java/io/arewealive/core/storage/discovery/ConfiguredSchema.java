@@ -46,8 +46,9 @@ final class ConfiguredSchema {
                         DiscoveryTable.DATA_ERROR));
         var table = new TableName(Optional.of(schema), DEFAULT_TABLE.name());
         Optional<String> elsewhere = hasRows(connection, table) ? Optional.empty() : findRows(connection);
-        // Check the configured table again. Another instance may have inserted the first rows between hasRows and
-        // findRows. In that case, findRows may have found the configured table itself.
+        // Check again whether the configured table has rows. Another instance may have inserted the first rows between
+        // the calls to hasRows and findRows above. In that case, findRows may have found the configured table instead
+        // of a table in another schema.
         if (elsewhere.isPresent() && !hasRows(connection, table)) {
             throw new SQLException(
                     "cluster " + cluster + " is registered in " + elsewhere.get() + ", so awa.discovery.schema="
@@ -94,8 +95,8 @@ final class ConfiguredSchema {
     }
 
     /**
-     * Returns true for H2's "not enough rights" error. H2 needs this special case because other databases report
-     * missing privileges in the same SQL state class as a missing table.
+     * Returns true for H2's "not enough rights" error. Only H2 needs a separate test. Other databases report missing
+     * privileges in the same SQL state class as a missing table, so the test for a missing table covers them.
      */
     private static boolean isDeniedByH2(SQLException e) {
         return "90096".equals(e.getSQLState());

@@ -51,8 +51,8 @@ final class TableLocation {
     }
 
     /**
-     * Returns the schema or catalog of the table that this node has been using, if the given connection does not see
-     * that table because it uses another schema or catalog. Returns empty otherwise.
+     * Checks whether the given connection uses another schema or catalog, and therefore does not see the table that
+     * this node has been using. If so, returns the schema or catalog that contains the table. Otherwise, returns empty.
      */
     Optional<String> findElsewhere(LimitedConnection connection) throws SQLException {
         if (connection.product() != DatabaseProduct.POSTGRESQL) {

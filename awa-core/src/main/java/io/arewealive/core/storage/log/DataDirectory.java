@@ -172,8 +172,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Returns true if a running node has locked the directory. That node's own process must not call this method,
-     * because the call would release the process's lock.
+     * Returns true if a running node has locked the directory. The process that holds the lock must not call this
+     * method, because the call would release the lock.
      */
     public static boolean isInUse(Path directory) throws IOException {
         return DirectoryLock.isHeld(directory);

@@ -105,8 +105,8 @@ record IdentityFile(Identity identity, boolean hasLog) {
         if (count == 0) {
             return IncarnationHistory.NONE;
         }
-        // The mark is the random part of the incarnation number. Files from early versions have neither a mark nor
-        // previous incarnations.
+        // The "mark" entry holds the random part of the incarnation number. Files from early versions have neither this
+        // entry nor a list of previous incarnations.
         String mark = values.get("mark");
         List<Long> starts = new ArrayList<>();
         starts.add(mark == null ? count : Incarnation.of(count, Integer.parseUnsignedInt(mark, 16)));

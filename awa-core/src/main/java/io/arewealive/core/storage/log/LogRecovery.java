@@ -39,9 +39,10 @@ record LogRecovery(
     /** A change that must be made before the first write. */
     sealed interface Repair {
         /**
-         * Rewrites a segment, omitting any partial batch that a crash left behind. The last segment is rewritten at
-         * every startup. The reason is that a sync may have failed in the previous run, in which case the data may
-         * exist only in the operating system's page cache.
+         * Rewrites a segment, omitting any partial batch that a crash left behind.
+         *
+         * <p>The last segment is rewritten at every startup, even without a partial batch. A sync may have failed in
+         * the previous run, so the segment's data may exist only in the operating system's page cache.
          */
         record Rewrite(SegmentHeader segment, Bytes contents) implements Repair {}
 
@@ -119,8 +120,8 @@ record LogRecovery(
             if (isVoid) {
                 repairs.add(new Repair.Reset(snapshotIndex));
             }
-            // Delete older snapshots last, after the segment rewrite. Only after that rewrite is the file name of the
-            // newest snapshot certain to be durable.
+            // Delete older snapshots last, after the segment rewrite. The file name of the newest snapshot is certain
+            // to be durable only after the rewrite, so the older snapshots may be needed until then.
             deleteAll(file ->
                     file.startsWith(SnapshotFile.PREFIX) && file.compareTo(SnapshotFile.nameOf(snapshotIndex)) < 0);
             RecoveredState recovered = new RecoveredState(
@@ -200,7 +201,8 @@ record LogRecovery(
                         disk.name(), -1, segmentName(last.scan().header().number() + 1) + " is missing");
             }
             repairs.add(last.rewrite());
-            // As in a normal rollover, seal the previous segment only after the next segment is durable.
+            // Seal the previous segment, which marks that the log continues in the next segment, only after the next
+            // segment is durable. A normal rollover uses the same order.
             seal.ifPresent(repairs::add);
             end = last.scan().end();
         }

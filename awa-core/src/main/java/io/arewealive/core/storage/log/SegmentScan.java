@@ -8,17 +8,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of scanning a segment file: its records, and whether it has a torn tail.
+ * The result of scanning a segment file: its records, and whether it has a torn tail. A torn tail is the partly written
+ * batch that a crash can leave after the last synced batch.
  *
  * <p>A segment is filled with zeros and synced before it gets its name, and a batch is written only after the previous
- * batch was synced. After the last synced batch, a crash can therefore leave only a part of <em>one</em> batch: some of
- * its blocks are written, and the others are still zero. This defines a torn tail: at least one block of the batch is
- * blank, and all other blocks up to the end of the file are blank or are valid blocks of the same batch. Such a batch
- * was never synced, so nothing in it was acknowledged.
+ * batch was synced. A crash can therefore leave only <em>one</em> batch incomplete, with some blocks written and the
+ * other blocks still zero (blank). The scan accepts a torn tail under two conditions: at least one block of the batch
+ * is blank, and all other blocks up to the end of the file are blank or are valid blocks of the same batch. Such a
+ * batch was never synced, so nothing in it was acknowledged.
  *
- * <p>Anything else is damage: an invalid block (disks write blocks atomically), a block of a second batch after an
- * incomplete batch (which must then have been synced), a batch that does not start with its first block, or a wrong
- * file length.
+ * <p>Anything else is damage:
+ *
+ * <ul>
+ *   <li>An invalid block. A crash cannot cause one, because disks write blocks atomically.
+ *   <li>A block of a second batch after an incomplete batch. The incomplete batch must have been synced before the
+ *       second batch was written.
+ *   <li>A batch that does not start with its first block.
+ *   <li>A wrong file length.
+ * </ul>
  *
  * @param header the header of the segment
  * @param records all records of complete batches

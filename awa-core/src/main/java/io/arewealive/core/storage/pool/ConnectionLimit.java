@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  * this class also asks all nodes to test whether the limit has been reached. A node that finds the limit reached may
  * close its dedicated connection ({@link OwnConnection}) to free a slot.
  *
- * <p>Without this request, a node would notice the limit only when it next renews its dedicated connection. By then,
- * the application's wait for a connection would have timed out.
+ * <p>Without this request, the other nodes would notice the limit only when they next renew their dedicated
+ * connections. By then, the application on this node would have timed out while waiting for a connection.
  */
 public final class ConnectionLimit {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");

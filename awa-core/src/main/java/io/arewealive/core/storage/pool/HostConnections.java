@@ -31,15 +31,16 @@ public final class HostConnections implements Connections, AutoCloseable {
     public static final Duration LIFETIME = Duration.ofSeconds(30);
 
     /**
-     * How long a request waits for the pool before it takes the dedicated connection, if that connection is available.
-     * A database delay must be far longer than this before leader tasks are paused.
+     * How long a request waits for the pool before it takes the dedicated connection instead, if that connection is
+     * available. This wait does not endanger leader tasks, because they are paused only after a far longer database
+     * delay.
      */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
     /**
-     * The network timeout for borrowed connections that cannot be evicted from their pool. The timeout closes the
-     * connection, and such a pool might hand out the closed connection again. A slow request is abandoned earlier, but
-     * its connection stays open until this timeout.
+     * The network timeout for borrowed connections that cannot be evicted from their pool. The timeout is long because
+     * it closes the connection, and such a pool might hand out the closed connection again. The caller stops waiting
+     * for a slow request earlier, but the request's connection stays open until this timeout.
      */
     private static final Duration TIMEOUT_WITHOUT_EVICTION = Duration.ofSeconds(30);
 
@@ -51,8 +52,8 @@ public final class HostConnections implements Connections, AutoCloseable {
     private final RequestThreads requests;
 
     /**
-     * The session state of a borrowed connection; empty until it has been read. If the pool is wrapped, this state is
-     * copied to the dedicated connection.
+     * The session settings of a borrowed connection, such as its schema; empty until they have been read. If the
+     * application's data source is a wrapper around the pool, these settings are copied to the dedicated connection.
      */
     private volatile Optional<SessionState> session = Optional.empty();
 
@@ -182,8 +183,8 @@ public final class HostConnections implements Connections, AutoCloseable {
     }
 
     /**
-     * Borrows a connection and measures the wait. A wait for a pool that has not started is not reported, because its
-     * cause is the database, not the application's load.
+     * Borrows a connection and measures the wait. If the pool has not started yet, the wait is not reported as a
+     * problem. Such a wait is caused by the database, not by the application's load.
      */
     private Taken borrow() throws SQLException {
         boolean isUnstarted = derived.isEmpty()
@@ -193,8 +194,8 @@ public final class HostConnections implements Connections, AutoCloseable {
     }
 
     /**
-     * Waits for a pooled connection or the dedicated connection, whichever becomes available first. The application may
-     * have taken the pool's last idle connection a moment ago.
+     * Waits for a pooled connection or the dedicated connection, whichever becomes available first. Waiting for the
+     * pool alone is not enough, because the application may have taken the pool's last idle connection a moment ago.
      */
     private Taken awaitConnection() throws SQLException {
         // Never borrow on an application thread: the pool might enlist the connection in the caller's transaction.
@@ -278,8 +279,8 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     /**
      * Returns the current pool with its dedicated connection. If the pool has changed, closes the previous dedicated
-     * connection and replaces it if possible. The pool changes when the data source routes to another pool, replaces or
-     * suspends its pool, or is closed.
+     * connection and replaces it if possible. The pool counts as changed when the data source routes to another pool,
+     * replaces its pool, suspends its pool, or is closed.
      */
     private Optional<Derived> derive() {
         Optional<HikariPool> pool = currentPool().filter(each -> !each.isSuspended());

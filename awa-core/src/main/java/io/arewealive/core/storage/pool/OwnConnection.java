@@ -13,13 +13,16 @@ import java.util.function.Supplier;
 
 /**
  * A dedicated connection outside the application's pool. The thread {@code awa-connection} opens and renews the
- * connection, so that no request waits for a slow login. When demand stops, the thread closes the connection and exits.
- * Thread-safe.
+ * connection, so that no request waits for a slow login. When the connection is no longer needed, the thread closes the
+ * connection and exits. Thread-safe.
  *
- * <p>A renewal opens the new connection before it closes the old connection, and so tests whether the database has a
- * connection to spare. If the database is at its connection limit, an application may need the slot that the dedicated
- * connection occupies. The dedicated connection is then closed if {@link #mayGiveWay} allows it. Until a renewal
- * succeeds again, the connection is reopened only when the pool has no idle connection.
+ * <p>A renewal opens the new connection before it closes the old connection. Each renewal therefore also tests whether
+ * the database has a connection to spare.
+ *
+ * <p>If the database is at its connection limit, an application may need the slot that the dedicated connection
+ * occupies. The dedicated connection is then closed if {@link #mayGiveWay} allows it. After that, the dedicated
+ * connection is reopened only when the pool has no idle connection. This restriction lasts until a renewal succeeds
+ * again.
  */
 final class OwnConnection implements AutoCloseable {
     private static final long MAX_WAIT_NANOS = LoginLimits.RESPONSE_TIMEOUT.toNanos();
@@ -81,8 +84,8 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Signals that the connection is needed. Starts the thread that opens the connection. If the thread is already
-     * running, it renews the connection once more instead of exiting.
+     * Signals that the dedicated connection is needed, and starts the thread that opens the connection. If the thread
+     * is already running, the signal makes the thread renew the connection once more instead of exiting.
      */
     synchronized void demand() {
         isDemanded = true;
@@ -137,12 +140,12 @@ final class OwnConnection implements AutoCloseable {
      * Returns true if the dedicated connection may be closed to free a slot when the database is at its connection
      * limit.
      *
-     * <p>If the pool has an idle connection, this node can borrow instead. The result is then true if no work depends
-     * on this node's connection, or if the pool of some instance is known to lack a connection. Otherwise the node
-     * keeps the connection, because any database client could take the freed slot.
+     * <p>If the pool has an idle connection, this node can borrow instead. The result is then true in two cases: no
+     * work depends on this node having a connection, or the pool of some instance is known to lack a connection. In all
+     * other cases this node keeps the dedicated connection, because any database client could take the freed slot.
      *
-     * <p>If the pool has no idle connection, the result is true only if the local application is waiting for its pool
-     * to grow and no lease depends on this node's connection.
+     * <p>If the pool has no idle connection, two conditions must both hold: the local application is waiting for its
+     * pool to grow, and no lease depends on this node having a connection.
      */
     private synchronized boolean mayGiveWay() {
         if (pool.hasIdleConnection()) {
@@ -207,9 +210,11 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns the login failure that revealed the database's connection limit. Returns empty if the limit has no
-     * effect, which is the case when all of these conditions hold: the dedicated connection is open, work depends on
-     * it, and no pool has lacked a connection.
+     * Returns the login failure that revealed that the database is at its connection limit, if there was such a
+     * failure.
+     *
+     * <p>The result is empty while the limit does no harm. That is the case when all of these conditions hold: the
+     * dedicated connection is open, work depends on the dedicated connection, and no pool has lacked a connection.
      */
     synchronized Optional<SQLException> limit() {
         if (limit.isPresent() && (isContended || current.isEmpty() || dependence.get() == Dependence.NONE)) {
@@ -254,8 +259,8 @@ final class OwnConnection implements AutoCloseable {
                 return lifetime;
             }
             if (kind == LoginFailure.UNREACHABLE && dependence.get() == Dependence.NONE) {
-                // Close the old connection too. The cause may be a connection pooler that is being paused. Such a
-                // pooler accepts no logins, and waits for this session to close.
+                // Close the old connection too, because the login may have failed while a connection pooler is being
+                // paused. Such a pooler accepts no logins, and waits for the old connection to close.
                 replace(Optional.empty()).ifPresent(LimitedConnection::discard);
             }
             return failed(cause, kind == LoginFailure.UNREACHABLE);

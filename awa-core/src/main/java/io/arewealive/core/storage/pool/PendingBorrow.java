@@ -39,8 +39,9 @@ final class PendingBorrow implements AutoCloseable {
     }
 
     /**
-     * Cancels the request, or returns an unclaimed connection to the pool. If the caller has been interrupted, the
-     * thread that waits for the pool is interrupted too.
+     * Cancels the request. If the pool has already provided a connection that the caller has not taken, returns the
+     * connection to the pool instead. If the calling thread has been interrupted, the thread that waits for the pool is
+     * interrupted too.
      */
     @Override
     public void close() {

@@ -123,9 +123,13 @@ final class PoolWaits {
     }
 
     /**
-     * Returns the problem for a current or recent slow wait. The problem is only informational after a single short
-     * wait, such as during a load peak of the application. It is also only informational if the wait has finished and
-     * AWA cannot inspect the pool, because a network outage may have caused the wait.
+     * Returns the problem for a current or recent slow wait. The problem is informational instead of a warning in two
+     * cases:
+     *
+     * <ul>
+     *   <li>There was only a single short wait, such as during a load peak of the application.
+     *   <li>The wait has finished and AWA cannot inspect the pool. A network outage may then have caused the wait.
+     * </ul>
      */
     synchronized Optional<Problem> problem() {
         long now = threads.nowNanos();

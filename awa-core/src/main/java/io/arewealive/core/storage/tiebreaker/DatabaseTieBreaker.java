@@ -50,7 +50,8 @@ final class DatabaseTieBreaker implements TieBreaker {
             if (isFresh) {
                 throw e;
             }
-            // The kept connection may have been closed while it was idle, so retry once on a new connection.
+            // The connection that stays open between calls may have been closed while it was idle, so retry once on a
+            // new connection.
             return use(connection -> readOrMark(connection, clusterId));
         }
     }

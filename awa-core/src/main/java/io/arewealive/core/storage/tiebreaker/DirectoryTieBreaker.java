@@ -19,15 +19,17 @@ import java.util.stream.Stream;
  * A tie-breaker in a directory that both nodes mount.
  *
  * <p>Each record is a separate file, {@code awa-CLUSTER-ID.NUMBER}. The file is written completely under a temporary
- * name and then hard-linked to its final name, which fails if that name exists. Linking is atomic on NFS too, whereas
- * locks and exclusive creation have not always been. File number 0 contains the directory's mark.
+ * name and then hard-linked to its final name. The link fails if the final name exists. Links are used because linking
+ * is atomic on NFS too, whereas locks and exclusive creation have not always been atomic there.
+ *
+ * <p>File number 0 contains the mark, a random number that identifies this tie-breaker.
  */
 final class DirectoryTieBreaker implements TieBreaker {
 
     /**
      * The number of record files that are kept. If a node misses more records than this while it is offline, the file
-     * that follows its last known record has been deleted. The node detects from the number of the newest file that it
-     * is behind.
+     * with the next number that the node expects has already been deleted. The node still detects that it is behind,
+     * because it checks the number of the newest file.
      */
     private static final int MAX_RECORDS = 1_000;
 
@@ -95,8 +97,8 @@ final class DirectoryTieBreaker implements TieBreaker {
             Directories.sync(directory);
             return true;
         } catch (FileAlreadyExistsException e) {
-            // Check whether this call created the link itself. If the file server's response was lost, the request was
-            // repeated, and the repetition failed because the link already existed.
+            // The link exists, but this call may have created it. If the file server's response is lost, the request is
+            // repeated, and the repeated request fails because the first request has created the link.
             return Files.exists(temporary) && Files.isSameFile(temporary, target);
         } finally {
             BusyFiles.deleteIfExists(temporary);
