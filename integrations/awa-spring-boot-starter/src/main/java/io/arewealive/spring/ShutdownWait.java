@@ -31,8 +31,8 @@ final class ShutdownWait implements SmartLifecycle {
     }
 
     /**
-     * Delays stopping the programmatically registered leader tasks until {@code end} completes, because a running call
-     * of a {@link LeaderOnly} method may share their leadership.
+     * Keeps the programmatically registered leader tasks running until {@code end} completes. Stopping these tasks
+     * releases their leadership, which a running call of a {@link LeaderOnly} method may still need.
      */
     void handOverAfter(CompletableFuture<?> end) {
         leaderCallsEnded = end;

@@ -217,8 +217,8 @@ final class Replica {
     }
 
     /**
-     * Returns the latest time at which this node may have counted toward a leader's quorum, excluding a term that it
-     * currently leads.
+     * Returns the latest time at which a leader may have relied on this node for its quorum. If this node is the leader
+     * now, its current term is ignored.
      */
     long lastReplication() {
         return lastReplication;

@@ -17,7 +17,10 @@ final class InboundPackets {
      */
     private static final int SMALL_PACKET = 64 << 10;
 
-    /** The total size of larger packets that may be read from non-members at the same time. */
+    /**
+     * Limits the memory for packets from non-members: the maximum total size of the packets that are being read at the
+     * same time. Only packets larger than {@link #SMALL_PACKET} count.
+     */
     private static final int NON_MEMBER_BYTES = 4 * PacketReader.MAX_PACKET;
 
     private static final int WAIT_FOR_MEMORY_SECONDS = 2;

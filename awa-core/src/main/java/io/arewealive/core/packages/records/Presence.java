@@ -33,8 +33,9 @@ public record Presence(
         /** The node or its stop supervisor has verified that the package is stopped. */
         STOPPED(false),
         /**
-         * The package is presumed to be stopped, although the node has not reported that. The node was fenced, or the
-         * wait for its stop is over and there is no fence, or an operator has declared the package stopped.
+         * The package is presumed to be stopped, although the node has not reported that. There are three possible
+         * reasons: the node was fenced; the package has no fence, and its time to stop has passed; or an operator has
+         * declared the package stopped.
          */
         PRESUMED(false),
         /** An operator has declared the package stopped on a node that is online. No start waits for that node. */

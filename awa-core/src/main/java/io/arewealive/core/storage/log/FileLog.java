@@ -58,8 +58,8 @@ public final class FileLog implements AutoCloseable {
      * closes the disk. Files with {@link LocalizedNames} are renamed first, even if the log is then rejected.
      *
      * @param nanos a clock that measures the duration of syncs
-     * @throws DamagedException if the files are corrupt or incomplete; nothing was changed
-     * @throws NewerFormatException if newer software wrote the files; nothing was changed
+     * @throws DamagedException if the files are corrupt or incomplete; their content is unchanged
+     * @throws NewerFormatException if newer software wrote the files; their content is unchanged
      * @throws IOException if the directory cannot be read or written
      */
     public static FileLog open(Disk disk, LogOptions options, LongSupplier nanos) throws IOException {

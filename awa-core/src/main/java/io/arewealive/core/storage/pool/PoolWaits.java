@@ -22,7 +22,10 @@ import java.util.function.Supplier;
 final class PoolWaits {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
-    /** The minimum duration of a slow wait. With the default profile, a slightly longer delay pauses leader tasks. */
+    /**
+     * A wait for a connection counts as slow from this duration on. With the default profile, a slightly longer wait
+     * pauses leader tasks.
+     */
     private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
 
     /**
