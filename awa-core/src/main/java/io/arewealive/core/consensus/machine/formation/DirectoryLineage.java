@@ -32,8 +32,8 @@ final class DirectoryLineage {
          */
         FOREIGN,
         /**
-         * The directory matches the table. It is checked again until this node has registered, because other instances
-         * may write in the meantime.
+         * The directory may be used with the table, although the directory's log may be stale. It is checked again
+         * until this node has registered, because other instances may write in the meantime.
          */
         ACCEPTED,
         REGISTERED

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Selects the distant node whose latency and clock offset are measured next. In a large cluster, distant nodes are the
+ * Selects the distant nodes whose latency and clock offset are measured next. In a large cluster, distant nodes are the
  * online nodes that this node does not monitor. Called from the node's loop only.
  */
 final class DistantMeasurements {
