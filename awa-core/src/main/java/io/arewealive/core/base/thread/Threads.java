@@ -118,8 +118,8 @@ public final class Threads implements AutoCloseable {
     }
 
     /**
-     * Creates a daemon thread for a single task. It belongs to the node of the calling thread, if that has one. The
-     * thread is not started.
+     * Creates a daemon thread for a single task. If the calling thread belongs to a node, the new thread belongs to the
+     * same node. The thread is not started.
      */
     public static Thread helper(String name, Runnable work) {
         if (Thread.currentThread() instanceof NodeThread own) {

@@ -53,7 +53,10 @@ public record BootstrapMembers(List<String> places, Optional<Integer> expected, 
         return expected.isPresent() ? node.toString() : places.get(place);
     }
 
-    /** Returns the position in the list of a node with these addresses. */
+    /**
+     * Returns the position of a node in the seed list, given the node's addresses; empty if the node is not listed. If
+     * only a number of nodes is configured, every node has position 0.
+     */
     Optional<Integer> placeOf(Set<String> addresses) {
         if (expected.isPresent()) {
             return Optional.of(0);

@@ -119,9 +119,9 @@ final class GroupPlan {
     }
 
     /**
-     * Returns the candidates on which the task has failed, provided that some online candidate has work for the
-     * leadership and no failure. Otherwise returns an empty list, because a task that fails everywhere says nothing
-     * about any one node.
+     * Returns the candidates on which the task has failed, provided that another online candidate has a task for this
+     * leadership that has not failed. Otherwise returns an empty list, because a task that fails everywhere says
+     * nothing about any one node.
      */
     private List<NodeId> failing(List<Candidate> candidates) {
         List<NodeId> failing = new ArrayList<>();
