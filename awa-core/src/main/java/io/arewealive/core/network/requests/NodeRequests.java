@@ -43,6 +43,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
+    private final Threads threads;
     private final Supplier<ClusterStatus> status;
     private final BiConsumer<NodeId, Message> send;
     private final Map<String, RequestHandler> handlers = new ConcurrentHashMap<>();
@@ -61,6 +62,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
      * @param send sends a message to one node without blocking
      */
     public NodeRequests(Threads threads, Supplier<ClusterStatus> status, BiConsumer<NodeId, Message> send) {
+        this.threads = threads;
         this.status = status;
         this.send = send;
         this.executor = new ElasticExecutor(threads.factory("awa-request-" + threads.node()), MAX_THREADS, MAX_QUEUED);
@@ -146,13 +148,15 @@ public final class NodeRequests implements Requests, AutoCloseable {
         }
         try {
             Future<?> unused = timer.schedule(
-                    () -> timer.execute(
-                            () -> reportMissing(number)), // an exception of the listener would be lost in the future
-                    timeout.toNanos(),
-                    TimeUnit.NANOSECONDS);
+                    reportingFailures(() -> reportMissing(number)), timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             reportMissing(number); // this node is closed
         }
+    }
+
+    /** Wraps a call of a listener for the timer, which would otherwise keep the listener's exception in an unread future. */
+    private Runnable reportingFailures(Runnable call) {
+        return threads.reportingFailures("a listener for answers", call);
     }
 
     private void reportMissing(long number) {
@@ -185,7 +189,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
         try {
             executor.execute(() -> asked.listener().accept(answer));
         } catch (RejectedExecutionException e) {
-            timer.execute(() -> asked.listener().accept(answer));
+            timer.execute(reportingFailures(() -> asked.listener().accept(answer)));
         }
     }
 
