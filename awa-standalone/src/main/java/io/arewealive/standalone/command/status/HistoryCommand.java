@@ -18,9 +18,11 @@ import io.arewealive.standalone.text.HistoryJson;
 import io.arewealive.standalone.text.HistoryTable;
 import io.arewealive.standalone.text.JsonText;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Section;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,21 +58,23 @@ public final class HistoryCommand extends ServerCommand {
     @Override
     protected int execute(Server server) {
         ClusterStatus status = server.status();
-        List<CurrentPlacement> placements = isNode(status) ? List.of() : placements(status);
-        List<MonitoredTarget> monitored = isNode(status) ? List.of() : targets(status);
-        if (name != null && placements.isEmpty() && monitored.isEmpty() && !isNode(status)) {
+        Instant start = status.takenAt().minus(since);
+        List<Event> events = StoredEvents.since(server.events(), start);
+        List<NodeStatus> nodes = new ArrayList<>(status.nodes());
+        List<CurrentPlacement> placements = isNode(nodes) ? List.of() : placements(status);
+        List<MonitoredTarget> monitored = isNode(nodes) ? List.of() : targets(status);
+        nodes.addAll(LostInstances.of(status, events, name));
+        if (name != null && placements.isEmpty() && monitored.isEmpty() && !isNode(nodes)) {
             throw new CommandFailed(
                     Exit.FAILED,
                     "no node, package, leadership, service or check is named \"" + name
                             + "\"; see awa node list, awa package status, awa leadership list, awa services status and awa check list");
         }
-        Instant start = status.takenAt().minus(since);
-        List<Event> events = StoredEvents.since(server.events(), start);
         History history = History.of(
                         start,
                         status.takenAt(),
                         events,
-                        status.nodes(),
+                        nodes,
                         StoredEvents.withoutQuorumSince(server.events(), status, events))
                 .with(placements, events)
                 .withTargets(monitored, events)
@@ -83,8 +87,8 @@ public final class HistoryCommand extends ServerCommand {
         return Exit.DONE;
     }
 
-    private boolean isNode(ClusterStatus status) {
-        return status.nodes().stream().anyMatch(node -> isNamed(node.id(), node.name()));
+    private boolean isNode(List<NodeStatus> nodes) {
+        return nodes.stream().anyMatch(node -> isNamed(node.id(), node.name()));
     }
 
     private boolean isNamed(NodeId id, String called) {
