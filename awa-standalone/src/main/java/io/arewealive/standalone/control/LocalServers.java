@@ -56,7 +56,7 @@ final class LocalServers {
             return JavaProcesses.isEmbedded(pid, data);
         }
         Path process = PROCESSES.resolve(Long.toString(pid));
-        return !isServer(process) && data(process).filter(data::equals).isPresent();
+        return !isServer(process) && data(process).contains(data);
     }
 
     /**
@@ -93,11 +93,12 @@ final class LocalServers {
         return servers.stream();
     }
 
-    private static Optional<Path> data(Path process) {
+    /** Returns the data directories of a process. An application can run several nodes. */
+    private static List<Path> data(Path process) {
         try {
-            return isInThisNetwork(process) ? locked(process) : Optional.empty();
+            return isInThisNetwork(process) ? locked(process) : List.of();
         } catch (IOException | DirectoryIteratorException e) {
-            return Optional.empty(); // the process belongs to another user, or has exited
+            return List.of(); // the process belongs to another user, or has exited
         }
     }
 
@@ -149,16 +150,17 @@ final class LocalServers {
                 .equals(Files.readSymbolicLink(Path.of("/proc/self").resolve(network)));
     }
 
-    private static Optional<Path> locked(Path process) throws IOException {
+    private static List<Path> locked(Path process) throws IOException {
+        List<Path> directories = new ArrayList<>();
         try (DirectoryStream<Path> open = Files.newDirectoryStream(process.resolve("fd"))) {
             for (Path file : open) {
-                Optional<Path> lock = target(file).filter(target -> target.endsWith(LOCK));
-                if (lock.isPresent()) {
-                    return lock.map(Path::getParent);
-                }
+                target(file)
+                        .filter(target -> target.endsWith(LOCK))
+                        .map(Path::getParent)
+                        .ifPresent(directories::add);
             }
         }
-        return Optional.empty();
+        return directories.stream().distinct().toList();
     }
 
     private static Optional<Path> target(Path descriptor) throws IOException {

@@ -41,8 +41,11 @@ public final class JConsoleCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         JConsoleProgram program = JConsoleProgram.find(shell.sources().get());
         Path directory = new DataDirectoryFinder(shell.sources(), config).findServer(data, shell.servers());
-        // JConsole would not say why a connection fails, so test the connection first.
-        shell.servers().of(directory, CONNECT_TIMEOUT).close();
+        // JConsole would not say why a connection fails, so test the connection to a server first. For an application,
+        // attaching to its JVM below is the test; the application may run several nodes, which only the tab supports.
+        if (!shell.servers().isEmbedded(directory)) {
+            shell.servers().of(directory, CONNECT_TIMEOUT).close();
+        }
         ProcessBuilder builder = program.processFor(shell.servers().access(directory));
         try {
             int code = builder.inheritIO().start().waitFor();
