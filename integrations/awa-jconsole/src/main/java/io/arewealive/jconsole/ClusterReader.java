@@ -85,6 +85,8 @@ final class ClusterReader {
             }
             Collections.reverse(lines);
             return lines;
+        } catch (SecurityException e) {
+            return List.of("The events cannot be read, because this JMX user may not call operations.");
         } catch (JMException | RuntimeException e) {
             return List.of("The events cannot be read: " + e);
         }

@@ -26,6 +26,7 @@ final class TabUpdater {
     private TabState state = TabState.waitingFor(List.of(), null);
     private @Nullable Read pending;
     private boolean isStopped;
+    private boolean hasSeenSeveralNodes;
 
     TabUpdater(JConsoleContext context, AwaTab tab) {
         this.context = context;
@@ -83,6 +84,10 @@ final class TabUpdater {
     private void accept(Reading reading) {
         state = state.after(reading, System.nanoTime());
         render();
+        hasSeenSeveralNodes |= reading.nodes().size() > 1;
+        if (!hasSeenSeveralNodes && !reading.nodes().isEmpty()) {
+            select(reading.nodes().get(0)); // follows an application that has restarted with a new node name
+        }
     }
 
     private void render() {

@@ -77,6 +77,18 @@ class AwaPluginIT {
     }
 
     @Test
+    void followsTheOnlyNodeOfAJvmToItsNewName() throws Exception {
+        var first = jvm.start(new FakeAwa("demo", "web-1"));
+        JPanel tab = open();
+        awaitText(tab, "Reported by web-1");
+
+        first.close();
+        jvm.start(new FakeAwa("demo", "web-7"));
+
+        awaitText(tab, "Reported by web-7");
+    }
+
+    @Test
     void keepsTheLastStatusAfterTheConnectionIsLost() throws Exception {
         jvm.start(new FakeAwa("demo", "web-1"));
         JPanel tab = open();

@@ -18,8 +18,10 @@ import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.Statuses;
 import io.arewealive.testkit.fake.FakeAwa;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.timer.Timer;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +115,26 @@ class ClusterReaderTest {
 
         assertEquals(Verdict.OK, reading.headline().verdict());
         assertTrue(reading.view().events().get(0).startsWith("The events cannot be read"), reading::toString);
+    }
+
+    /** The JDK's JMX port allows a read-only user no operations at all. */
+    @Test
+    void explainsThatEventsNeedPermissionToCallOperations() {
+        jvm.start(Statuses.cluster(List.of(ONLINE)));
+        var readOnly = (MBeanServerConnection) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {MBeanServerConnection.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("invoke")) {
+                        throw new SecurityException("Access denied!");
+                    }
+                    return method.invoke(jvm.server(), arguments);
+                });
+
+        Reading reading = new ClusterReader(readOnly).read(null);
+
+        assertEquals(Verdict.OK, reading.headline().verdict());
+        assertTrue(reading.view().events().get(0).contains("may not call operations"), reading::toString);
     }
 
     @Test
