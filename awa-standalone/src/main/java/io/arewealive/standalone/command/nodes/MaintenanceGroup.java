@@ -102,7 +102,7 @@ public final class MaintenanceGroup extends Group {
             super.done(server, done);
             if (isEphemeral()) {
                 shell().say(
-                                "The window ends earlier if this instance restarts. To cover a deployment, use: awa maintenance on --all");
+                                "The window ends earlier if this instance restarts cleanly while other instances run. To cover a deployment, use: awa maintenance on --all");
             }
         }
     }
