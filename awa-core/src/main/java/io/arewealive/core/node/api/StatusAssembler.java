@@ -81,6 +81,7 @@ public final class StatusAssembler {
     private volatile Supplier<Map<String, String>> scheduleConflicts = Map::of;
     private volatile AssembledStatus last = new AssembledStatus(null, List.of(), null);
 
+    private final StatusCache<ClusterStatus> statusForRecords = new StatusCache<>((now, status) -> forRecords(status));
     private final StatusCache<List<LeadershipStatus>> leadershipRows =
             new StatusCache<>(StatusAssembler::leadershipRows);
     private final StatusCache<List<Problem>> leaderProblems = new StatusCache<>(this::leaderProblems);
@@ -167,7 +168,7 @@ public final class StatusAssembler {
                 status,
                 added,
                 now -> AlertWriter.isViewer(status)
-                        ? pacedJobs.get(() -> jobs(now, forRecords(status)), threads.nowNanos())
+                        ? pacedJobs.get(() -> jobs(now, statusForRecords.get(now, status)), threads.nowNanos())
                         : PacedJobs.Result.EMPTY);
         return with(status, added).with(sections);
     }
@@ -182,7 +183,7 @@ public final class StatusAssembler {
     }
 
     private ClusterStatus shown(ClusterStatus status, List<Problem> added) {
-        Sections sections = sections(status, added, now -> jobs(now, forRecords(status)));
+        Sections sections = sections(status, added, now -> jobs(now, statusForRecords.get(now, status)));
         ClusterStatus observed = assemble(status, added, sections);
         return shownStatus.get(records.snapshot(), observed);
     }
@@ -217,7 +218,7 @@ public final class StatusAssembler {
         added.addAll(threads.problems());
         frameworks.forEach(source -> added.addAll(part("the application", List.of(), added, source)));
         RecordSnapshot now = records.snapshot();
-        ClusterStatus ofRecords = forRecords(status);
+        ClusterStatus ofRecords = statusForRecords.get(now, status);
         List<LeadershipStatus> leaderships =
                 part("leaderships", List.of(), added, () -> leaderships(now, ofRecords, added));
         List<DriverStatus> driverStatuses = part("hooks", List.of(), added, () -> drivers(added));
