@@ -68,12 +68,11 @@ public final class DataSeeder {
     /** Acquires a lock that stays held for a day, also after the node that acquired it has stopped. */
     public static void acquireLock(BenchmarkContext context, AwaServerProcess server, String profile)
             throws IOException, InterruptedException {
-        seed(
-                context,
-                server,
-                profile,
-                Map.of(),
-                awa -> awa.failover().tryLock("held", Duration.ofDays(1)).orElseThrow());
+        seed(context, server, profile, Map.of(), awa -> {
+            if (awa.failover().tryLock("held", Duration.ofDays(1)).isEmpty()) {
+                throw new IllegalStateException("the lock is already held");
+            }
+        });
     }
 
     /** Writes this many keys with values of 64 bytes. */
