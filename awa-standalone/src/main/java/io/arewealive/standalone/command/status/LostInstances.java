@@ -1,9 +1,9 @@
 package io.arewealive.standalone.command.status;
 
+import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventType;
 import io.arewealive.node.Lifetime;
-import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.ProblemCode;
@@ -35,8 +35,9 @@ final class LostInstances {
         }
         status.nodes().forEach(node -> lastDeletions.remove(node.name()));
         return lastDeletions.values().stream()
-                .filter(deletion -> "LOST".equals(deletion.details().get("turnover")))
-                .filter(deletion -> deletion.subject().equals(named) || isReported(deletion.subject(), status))
+                .flatMap(deletion -> Turnover.of(deletion).stream())
+                .filter(turnover -> turnover.kind() == Turnover.Kind.LOST)
+                .filter(loss -> loss.name().equals(named) || isReported(loss.name(), status))
                 .map(LostInstances::placeholder)
                 .toList();
     }
@@ -47,8 +48,7 @@ final class LostInstances {
                         && problem.subject().equals(name));
     }
 
-    private static NodeStatus placeholder(Event deletion) {
-        NodeId id = NodeId.parse(deletion.details().getOrDefault("node", ""));
-        return NodeStatus.unknown(id, deletion.subject(), "", 0, Lifetime.EPHEMERAL, deletion.time(), "");
+    private static NodeStatus placeholder(Turnover loss) {
+        return NodeStatus.unknown(loss.node(), loss.name(), "", 0, Lifetime.EPHEMERAL, loss.time(), "");
     }
 }
