@@ -132,7 +132,7 @@ public final class Init {
     private List<String> cluster() {
         boolean there = cluster.exists();
         if (request.from().isPresent()) {
-            return new ClusterPartImport(new ClusterFiles(request.from().get()), cluster).run(there);
+            return new ClusterFilesImport(new ClusterFiles(request.from().get()), cluster).run(there);
         }
         if (there) {
             return keep();

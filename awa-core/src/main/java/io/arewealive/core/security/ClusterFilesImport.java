@@ -8,12 +8,12 @@ import java.util.List;
  * Imports the cluster files that were created on another server. If this server already has the files, imports only the
  * key file, as the next stage of a key rotation.
  */
-final class ClusterPartImport {
+final class ClusterFilesImport {
 
     private final ClusterFiles source;
     private final ClusterFiles target;
 
-    ClusterPartImport(ClusterFiles source, ClusterFiles target) {
+    ClusterFilesImport(ClusterFiles source, ClusterFiles target) {
         this.source = source;
         this.target = target;
     }
