@@ -58,8 +58,8 @@ public interface Channel extends AutoCloseable {
      * nodes at these addresses even if they are not in its JGroups view. Has no effect on a channel that the
      * application supplied.
      *
-     * @param addresses includes this node only if the node table lists an address for this node that differs from its
-     *     actual address
+     * @param addresses the addresses by node id. This node's own entry is included only if the entry differs from this
+     *     node's actual address
      * @param suspendsView whether this node stays in a view by itself and closes idle connections
      */
     void setMemberAddresses(Map<NodeId, String> addresses, boolean suspendsView);

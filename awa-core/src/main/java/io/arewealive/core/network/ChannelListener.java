@@ -44,7 +44,10 @@ public interface ChannelListener {
      */
     default void memberReached(NodeId member) {}
 
-    /** Called when any peer has connected to this node, before its handshake, while this node belongs to no cluster. */
+    /**
+     * Called when any peer has connected to this node, before the handshake. Called only while this node belongs to no
+     * cluster.
+     */
     default void connectionAccepted() {}
 
     /** Called when another process already uses the id of this node; the message contains both addresses. */

@@ -37,9 +37,8 @@ final class EngineTimings {
      * replies count as heartbeats. Normally the failure detector triggers an election. Raft's own election timeout is a
      * fallback, and expires only after the failure detector should have triggered the election.
      *
-     * <p>The other durations are proportional to the suspect timeout. For example, a suspect timeout of 600 ms results
-     * in 20 to 70 ms of jitter. With that timeout, a request to pull log entries waits half a second if there are no
-     * new entries.
+     * <p>The other durations are proportional to the suspect timeout. For example, with a suspect timeout of 600 ms,
+     * the election jitter is 20 to 70 ms, and a request to pull log entries waits up to 500 ms for new entries.
      */
     private static RaftTiming raft(AwaConfig config) {
         Duration beat = config.liveness().heartbeatInterval();

@@ -106,9 +106,9 @@ record MachineSetup(
     /**
      * Returns the discovery timeout under the given cluster-wide settings.
      *
-     * <p>If there are no cluster-wide settings, this node may be using {@linkplain LeaseTimes the lease duration from
-     * its own configuration}. The method therefore returns the longer of two values in that case: the cluster's
-     * timeout, and the timeout in this node's configuration.
+     * <p>If there are no cluster-wide settings, returns the longer of the cluster's timeout and the timeout in this
+     * node's configuration. The timeout must cover several lease durations, and this node may then be using
+     * {@linkplain LeaseTimes the lease duration from its own configuration}.
      */
     private Duration discoveryTimeout(Map<String, String> settings) {
         Duration agreed =

@@ -218,7 +218,7 @@ final class NodeAssembly {
 
     /**
      * Returns the settings that the user must change so that other hosts can reach this node, which listens on
-     * loopback. For an embedded node that has keys, the result names only {@code awa.bind}. Such a node listens on
+     * loopback. If an embedded node has keys, only {@code awa.bind} must change, because such a node listens on
      * loopback only if {@code awa.bind} is set to a loopback address.
      */
     private static String settingsForOtherHosts(boolean hasKeys, boolean hasDiscovery) {

@@ -88,8 +88,8 @@ public final class PackageProblems {
 
     /**
      * Returns a problem for each other node whose record says that it cannot run the package. This node is omitted,
-     * because it reports its own defect directly. The records would be an incomplete source for that: they contain a
-     * node's defect only while the package is stopped on the node.
+     * because it reports its own defect directly instead of reading it from its record. A record contains a node's
+     * defect only while the package is stopped on the node.
      */
     private static Stream<Problem> unusableElsewhere(PackageView view) {
         return view.others()

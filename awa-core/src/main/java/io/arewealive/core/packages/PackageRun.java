@@ -119,8 +119,9 @@ final class PackageRun {
             context.watchdog().arm(token.number(), this::untilOthers);
         }
         addresses = Optional.of(prepared);
-        // Before adopting a package that the previous process left running, query its status like a probe, without this
-        // run's token. A regular check is not suitable, because it would fail if even one resource is stopped.
+        // Before adopting a package that the previous process left running, query its status. Omit this run's token, as
+        // a probe does, so that the query looks for any part of the package. A regular check is not suitable, because
+        // it would fail if even one resource is stopped.
         if (start.adopts()) {
             CallResult found = StatusPhase.ADOPTION.resultOf(
                     control.status(context.exec(), PackageToken.NONE, definition.status()));

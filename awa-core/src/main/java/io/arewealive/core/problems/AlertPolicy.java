@@ -32,8 +32,9 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
         NONE(Duration.ZERO),
         SHORT(Duration.ZERO),
         /**
-         * Like {@link #SHORT} if the subject, such as a node or a service, has published its own failure event and is
-         * not flapping. Otherwise the hold time is two minutes longer, because the subject may just be starting.
+         * Like {@link #SHORT}, but two minutes longer if the failure is unconfirmed, because the subject may just be
+         * starting. A failure is confirmed if its subject, such as a node or a service, has published its own failure
+         * event and is not flapping.
          */
         ANNOUNCED(Duration.ZERO),
         /** Longer than the election, retry or restart that usually resolves such a problem. */

@@ -31,7 +31,7 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
 
     private static final Duration STARTUP_GRACE = Duration.ofMinutes(2);
 
-    /** A host that shuts down may stop its services this long before its node. */
+    /** During a host shutdown, the host's services may stop up to this long before the host's node does. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(10);
 
     /**
@@ -130,9 +130,10 @@ public record Mutes(String viewer, Set<String> nodes, Set<String> windows) {
     }
 
     /**
-     * Returns the cause if the target's host is down. A host counts as down if all its nodes are down. As an exception,
-     * the host counts as up if a node was stopped long ago and the host still responds, because then only AWA is
-     * stopped.
+     * Returns the cause if the target's host is down. A host counts as down if all its nodes are down.
+     *
+     * <p>The exception is a host that still responds although one of its nodes was stopped long ago. Such a host counts
+     * as up, because only AWA is stopped there.
      */
     private static Optional<String> hostOutage(TargetFacts facts, Instant now) {
         List<HostNode> nodes = facts.hostNodes();

@@ -95,8 +95,8 @@ final class OrphanReaper implements AutoCloseable {
     /** Sends a line to the shell. Returns false if no running shell has accepted it. */
     private boolean send(String line) throws InterruptedException {
         if (shell.filter(process -> process.toHandle().isAlive()).isEmpty()) {
-            // The shell has exited. Check this explicitly, because a write to the shell would not reliably fail. Writes
-            // still succeed while a running program holds the other end of the pipe.
+            // The shell has exited. Check this explicitly, because a write to a dead shell does not always fail. The
+            // write succeeds if a running program still holds the read end of the pipe.
             return false;
         }
         try {

@@ -13,9 +13,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reports leases that expired although their node was running: in the log, as a problem, and as a count. All losses
- * until the cluster answers again form one incident, and the length of the incident shows which lease duration would
- * have been enough. Thread-safe.
+ * Reports leases that expired although their node was running. The losses are logged, shown as a problem, and counted.
+ * Thread-safe.
+ *
+ * <p>Losses are grouped into incidents. An incident includes every loss until the cluster answers again. The length of
+ * the incident shows which lease duration would have been enough.
  */
 public final class LeaseLosses {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
@@ -54,7 +56,7 @@ public final class LeaseLosses {
     /**
      * The probable cause of an incident.
      *
-     * @param isLocal whether this process was too slow, which no other problem reports
+     * @param isLocal whether the cause is that this process was too slow. No other problem reports such a cause
      * @param mayNeedLongerLease whether a longer lease could have prevented the loss
      */
     private record Cause(String text, String remedy, boolean isLocal, boolean mayNeedLongerLease) {
@@ -83,8 +85,11 @@ public final class LeaseLosses {
     }
 
     /**
-     * Records how late the lease renewal thread woke up. The delay shows how long this process was paused. A recorded
-     * pause is replaced by a longer pause at once, and by a shorter pause only after twice its own length has elapsed.
+     * Records how late the lease renewal thread woke up. The delay shows how long this process was paused.
+     *
+     * <p>Only one pause is kept. A longer pause replaces the kept pause at once. A shorter pause replaces the kept
+     * pause only after twice the kept pause's length has elapsed. For example, a pause of 3 s is kept for 6 s, unless a
+     * longer pause occurs.
      */
     public synchronized void wokeUp(long lateNanos) {
         if (lateNanos > pauseNanos || now() - pauseEndNanos > 2 * pauseNanos) {

@@ -58,8 +58,8 @@ final class HeldLock implements ClusterLock {
     }
 
     /**
-     * Renews the lock if its grant took a fifth of the lock duration or more, as during a Raft election. Returns true
-     * if the caller can use the lock.
+     * Renews the lock right away if acquiring it was slow, for example because of a Raft election. The acquisition
+     * counts as slow if it took a fifth of the lock duration or more. Returns true if the caller can use the lock.
      */
     boolean renewIfLate(Duration atMost, Duration timeout) {
         long sentNanos = nowNanos();

@@ -23,8 +23,9 @@ record LockHistory(String name, List<KvChange> changes) {
     }
 
     /**
-     * Returns true if a change shows that the lock was in use at or after the given time. A lease expiration does not
-     * show that. After an outage of all nodes, the expiration is recorded long after the lock was due to expire.
+     * Returns true if a change shows that the lock was in use at or after the given time. Lease expirations are
+     * ignored, because they may be recorded late. After an outage of all nodes, an expiration is recorded long after
+     * the lock was due to expire.
      */
     private static boolean isUsedSince(KvChange change, Instant start) {
         return change.cause() != KvChange.Cause.LEASE_EXPIRED && !change.time().isBefore(start);

@@ -87,8 +87,8 @@ final class LockLease {
 
     private void replace(LockHolder content, Duration time, Duration timeout, Consumer<Outcome> then) {
         // The lock has a second key, which holds its expiry time. Bind the second key to the new lease too, so that
-        // revoking the old lease deletes no key. A deletion would become the last change of this transaction. The
-        // outcome carries the revision of the last change, and must carry the revision of the lock's own key.
+        // revoking the old lease deletes no key. A deletion must be avoided because the outcome carries the revision of
+        // the transaction's last change. That last change must be the write of the lock's own key.
         var unknownEnd = new KvWrite.Set(KvKeys.OWN + KvState.LOCK_ENDS + name, KvValue.of(""), KvWrite.NEW_LEASE);
         write(
                 List.of(new KvWrite.Grant(time), unknownEnd, set(content.withToken(token)), new KvWrite.Revoke(number)),
@@ -121,8 +121,9 @@ final class LockLease {
     }
 
     /**
-     * Determines from the lock record whether the write in doubt was applied, after the cluster has forgotten the
-     * write's command id. The answer is final, because such a write is never applied later.
+     * Reads the lock record to determine whether the write in doubt was applied. Called when the cluster has forgotten
+     * the write's command id, and so cannot report the outcome. The answer is final, because a write with a forgotten
+     * id is never applied later.
      */
     private void readBack() {
         context.snapshot()

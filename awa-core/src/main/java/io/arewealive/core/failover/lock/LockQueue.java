@@ -125,8 +125,8 @@ final class LockQueue implements AutoCloseable {
 
     @Override
     public void close() {
-        // If no place was confirmed, take the lease number from the waiter record. A write with an unknown outcome may
-        // have created a place.
+        // Revoke the lease of this caller's place. Even if no place was confirmed, a write with an unknown outcome may
+        // have created one. In that case, take the lease number from the waiter record.
         long number = place.map(Outcome.Done::lease)
                 .orElseGet(() -> context.records().snapshot().lease(WAITERS, ticket));
         if (number != 0) {

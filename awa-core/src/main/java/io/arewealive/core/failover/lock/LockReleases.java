@@ -36,8 +36,9 @@ final class LockReleases {
     private final Set<Release> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /**
-     * The locks that must stay locked for less than the minimum lease duration, each with the time at which to close
-     * it. The map keeps its insertion order, so that a simulation can be replayed from its seed.
+     * The locks that this node closes after a short delay, each with the time at which to close it. These locks must
+     * stay locked for a time that is shorter than the minimum lease duration, so a lease cannot time the delay. The map
+     * keeps its insertion order, so that a simulation can be replayed from its seed.
      */
     private final Map<HeldLock, Long> delayed = Collections.synchronizedMap(new LinkedHashMap<>());
 

@@ -114,8 +114,8 @@ public record LockRequest(
     }
 
     /**
-     * Tries to acquire the lock. The attempt may fail only because this node is still releasing the same lock, which no
-     * one actually holds. In that case, waits for the release and tries again.
+     * Tries to acquire the lock. If this node is still releasing the same lock, the attempt can fail although no one
+     * holds the lock. In that case, waits for the release and tries again.
      */
     private LockAttempt write(Duration timeout, Optional<LockQueue> queue) {
         if (startup.isStarting()) {

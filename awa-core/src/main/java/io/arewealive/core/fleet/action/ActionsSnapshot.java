@@ -76,8 +76,9 @@ public record ActionsSnapshot(
                             .assignment()
                             .filter(turn -> !isLost(turn, self))
                             .isEmpty()) {
-                // The node that was running this action has failed or restarted. If that node is this node, always
-                // record the failure here, because the other nodes do not notice a quick restart.
+                // The node that was running this action has failed or restarted. Normally, the node that ifDecidedHere
+                // selects records the failure. If the action was assigned to this node itself, always record the
+                // failure here, because the other nodes do not notice a quick restart.
                 boolean wasOwn =
                         action.progress().assignment().map(Assignment::node).equals(Optional.of(self.node()));
                 if (wasOwn || ifDecidedHere(action, self).isPresent()) {
@@ -134,12 +135,12 @@ public record ActionsSnapshot(
     }
 
     /**
-     * Returns true if this node must refuse the action because the action is assigned to this node, but its command has
-     * to run on another host. An action with a start condition is not refused. Instead, the action waits for a node on
-     * the target's host.
+     * Returns true if this node is the action's assignee, but must refuse the action because the command has to run on
+     * another host. An action with a start condition is not refused. Instead, the action waits for a node on the
+     * target's host.
      *
-     * <p>Normally, the node that {@link #ifDecidedHere} selects refuses an action. In this case the assigned node
-     * refuses the action itself, because the selected node might not know this rule.
+     * <p>Other refusals are recorded by the node that {@link #ifDecidedHere} selects. This refusal is recorded by the
+     * assignee, because the selected node might not know the rule about hosts.
      */
     private boolean isMisplaced(Action action, Assignment self) {
         return action.when().isEmpty()
@@ -223,8 +224,8 @@ public record ActionsSnapshot(
                 && action.when().isEmpty()
                 && delay(action).isEmpty()
                 && assignee(action).isEmpty()) {
-            // No online node can run the demote, so fail it instead of waiting. The master's host may be lost, and an
-            // operator must decide how to continue.
+            // No online node can run the demote action, so fail the action instead of waiting. The master's host may be
+            // lost, and an operator must decide how to continue.
             return Optional.of("no node that is online has " + setting(order));
         }
         return Optional.empty();
@@ -386,10 +387,10 @@ public record ActionsSnapshot(
         String key = action.order().key();
         Optional<String> host = hostOf(key);
         boolean wantsHost = action.order().level() == Level.SERVICES;
-        // A command that acts on the local host may run only on the target's host, so the first comparison below
-        // prefers the nodes that may run the command. Skip that comparison if an available node runs an earlier version
-        // that does not report which of its commands act on the local host. Otherwise, the nodes might disagree about
-        // which node runs the action.
+        // The first comparison below prefers the nodes that may run the command: a command that acts on the local host
+        // may run only on the target's host. Earlier versions do not report which of their commands act on the local
+        // host. Skip the comparison while a node with such a version is available, so that all nodes choose the same
+        // assignee.
         boolean isAgreed =
                 available.stream().allMatch(prober -> prober.bindings().isPresent());
         return available.stream()

@@ -121,11 +121,11 @@ final class CheckReceiver {
     }
 
     /**
-     * Handles the response of a node to which this node has forwarded a request. If the response contains results,
-     * sends them to the origin, which is the node that collects the results of the run.
+     * Handles the response of a node to which this node has passed a request. If the response contains results, sends
+     * them to the origin, which is the node that collects the results of the run.
      *
-     * <p>A response contains results only if this node is itself the origin. If this node is not the origin, the
-     * responding node leaves the results out of the response and sends them straight to the origin.
+     * <p>In practice, this method sends results only when this node is itself the origin. If this node is not the
+     * origin, the responding node leaves the results out of the response and sends them straight to the origin.
      */
     private void forwardResults(CheckBatch batch, Answer answer) {
         if (answer instanceof Answer.Given given

@@ -328,7 +328,9 @@ public final class ActionExecutor {
             next = desired.stopped(action.order().type().expectsStopped());
         }
         next = action.order().type().role().map(next::withRole).orElse(next);
-        if (changes || !next.equals(desired)) { // write even if unchanged, to make the monitoring node probe at once
+        // If the action has started or stopped the target, write the desired state even if it is unchanged. The new
+        // revision makes the monitoring node probe at once.
+        if (changes || !next.equals(desired)) {
             writes.add(records.desiredStateWrite(key, next));
         }
         if (next.stopped() && records.restarts(key).isPresent()) {

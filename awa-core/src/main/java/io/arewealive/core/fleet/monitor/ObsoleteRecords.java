@@ -104,7 +104,7 @@ final class ObsoleteRecords {
      * record prevents other services from being promoted.
      *
      * <p>The record is always kept if an action has assigned the master role. If the role comes only from the settings,
-     * the record is kept unless no other service could be promoted, or the settings now name another master.
+     * two conditions must hold: another service could be promoted, and the settings do not name another master.
      */
     private static boolean isNeededAsMaster(String key, Set<String> known, FleetView view) {
         RegistrySnapshot records = view.records();

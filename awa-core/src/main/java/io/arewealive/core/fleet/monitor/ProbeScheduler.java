@@ -209,7 +209,10 @@ final class ProbeScheduler {
         return Math.min(late, next);
     }
 
-    /** Returns true if a result since the last call requires a controller to make a decision. Resets that flag. */
+    /**
+     * Returns true if a controller must make a decision because a probe result has arrived since the last call. Resets
+     * that flag.
+     */
     boolean takeNewResults() {
         boolean had = hasNewResults;
         hasNewResults = false;

@@ -135,9 +135,8 @@ public record ActionOperations(OperationContext context) {
     }
 
     /**
-     * Returns the writes that delete the failed actions that new actions replace. A new action replaces a failed action
-     * with the same type and target (an equal {@link ActionOrder}). A failed action is kept if other actions wait for
-     * it.
+     * Returns the writes that delete replaced actions. A new action replaces a failed action that has the same type and
+     * target (an equal {@link ActionOrder}). The failed action is kept if other actions wait for it.
      */
     private static List<KvWrite> replaced(List<Action> added, SortedMap<Long, StoredRecord<Action>> queued) {
         List<KvWrite> writes = new ArrayList<>();

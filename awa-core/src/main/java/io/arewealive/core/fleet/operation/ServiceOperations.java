@@ -215,8 +215,8 @@ public record ServiceOperations(OperationContext context) {
                             context.status().get(), context.clock().get())
                     .masterRules()
                     .isMaster(key);
-            // Only a master's state record has to be deleted here. The monitoring loop deletes the state record of any
-            // other service once no node has a definition of the service.
+            // Delete the state record here only for a master. The monitoring loop deletes the state record of any other
+            // service once no node has a definition of the service, but may keep a master's record.
             if (isMaster && (revision != 0 || !registry.isMonitorable(key))) {
                 writes.add(ServiceRecords.STATES.deleteAt(registry.stateRevision(key), key));
                 registry.state(key)

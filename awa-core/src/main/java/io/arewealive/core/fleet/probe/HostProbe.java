@@ -12,10 +12,9 @@ interface HostProbe extends ObservingProbe {
     Finding look(Instant now, Duration timeout) throws Exception;
 
     /**
-     * Converts the result of {@link #look} to an {@link Observation}, and reports a target that seems to answer with an
-     * error ({@code Presence.ANSWERING}) as not running ({@code Presence.ABSENT}). A host probe contacts no server, so
-     * nothing can answer with an error. For example, a file that lacks the expected text is treated like a process that
-     * is not running.
+     * Converts the result of {@link #look} to an {@link Observation}, and replaces {@code Presence.ANSWERING} (answers
+     * with an error) with {@code Presence.ABSENT} (not running). A host probe contacts no server, so nothing can answer
+     * with an error. For example, a file that lacks the expected text is treated like a process that is not running.
      */
     @Override
     default Observation observe(Instant now, Duration timeout) throws Exception {

@@ -169,8 +169,9 @@ final class JdbcProbe implements ObservingProbe {
                 return Observation.HEALTHY;
             }
         }
-        // Some databases reject the first default query, so the probe falls back to another default query. An error in
-        // such a fallback query does not justify a restart. These databases are restarted only if they do not respond.
+        // Only an error in the first query of the list can justify a restart. Some databases reject the first default
+        // query, so the probe uses a later default query for them. These databases are restarted only if they do not
+        // respond.
         boolean needsRestart = !isRejected
                 && first.equals(queries.get(0))
                 && (JdbcErrors.hasKnownClass(e) || !isValid(connection, seconds));
@@ -224,7 +225,8 @@ final class JdbcProbe implements ObservingProbe {
 
     /**
      * Returns the server's addresses, if the driver reports the host and port under the standard JDBC property names.
-     * The list is empty if a named instance or a socket factory may connect to a different address.
+     * The list is empty if the driver may connect to a different address, because the URL uses a named instance or a
+     * socket factory.
      */
     private List<InetSocketAddress> serverAddresses() throws SQLException, UnknownHostException {
         Map<String, String> properties = new HashMap<>();

@@ -52,7 +52,7 @@ public final class KnownCauses {
      * Returns a known cause, which explains a failure, if the service may still be starting. That is the case if the
      * service was monitored before its host rebooted, and has not been seen running since the reboot.
      *
-     * @param lastHealthy when this node last saw the service running, or any earlier time
+     * @param lastHealthy when this node last saw the service running. Any earlier time may be passed instead
      */
     public static Optional<String> findStartup(
             String key, Instant lastHealthy, RegistrySnapshot snapshot, ClusterStatus status, Instant now) {

@@ -33,9 +33,10 @@ final class ReachabilityProblems {
     private ReachabilityProblems() {}
 
     /**
-     * Returns the time from which a node that cannot reach this service is reported as having a network problem. The
-     * report waits until then because the node's network may be fine. If the service itself was recently down, the
-     * outage alone explains why the node failed to reach the service and handed the monitoring over to another node.
+     * Returns the earliest time at which a node is reported for being unable to reach this service. The report is
+     * delayed until the service has been stable for a while. If the service itself was recently down, the node's
+     * network may be fine: the outage alone explains why the node failed to reach the service and handed the monitoring
+     * over.
      */
     static Instant shownFrom(ServiceRecord record) {
         return record.steadyFrom().plus(MARGIN);

@@ -100,9 +100,9 @@ public record RegistrySnapshot(
     }
 
     /**
-     * Returns false if the key belongs to a check that is no longer scheduled on the node that the key names. Returns
-     * true for all other keys. Such a key can still exist, because a check's state is deleted only a moment after the
-     * check is unscheduled.
+     * Returns false if the key belongs to a check that is no longer scheduled on the node that the key names. Such a
+     * key exists briefly, because a check's state is deleted a moment after the check is unscheduled. Returns true for
+     * all other keys.
      */
     boolean isScheduledOrNoCheck(String key) {
         return Level.of(key) != Level.CHECKS

@@ -67,7 +67,7 @@ public final class ServiceSection {
     /** Everything that determines the displayed status of services, except for the time and actions. */
     private record StatusInput(RegistrySnapshot page, boolean quorum, NodeId viewer, List<RelevantNode> nodes) {}
 
-    /** The relevant properties of a node table in one second of wall-clock time. */
+    /** A cached scan of the node table {@code source}, valid during the wall-clock second {@code second}. */
     private record ScannedNodes(List<NodeStatus> source, long second, List<RelevantNode> nodes) {}
 
     /** The properties of a node that affect the status of services. */

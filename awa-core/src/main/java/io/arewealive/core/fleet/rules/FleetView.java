@@ -75,7 +75,7 @@ public final class FleetView {
                 .isPresent();
     }
 
-    /** Returns whether any node can promote another service in the group of this one. */
+    /** Returns whether any node can promote another service in the given service's group. */
     public boolean canPromoteAnother(String key) {
         return records.allProbers().stream()
                 .flatMap(prober -> prober.actions().entrySet().stream())

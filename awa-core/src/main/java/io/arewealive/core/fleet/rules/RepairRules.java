@@ -74,8 +74,8 @@ public record RepairRules(FleetView view) {
         if (desired.stopped()) {
             return Optional.of("a stop was requested");
         }
-        // Do not restart a service whose role an action has assigned. After the restart, the service would have the
-        // role in its own configuration instead.
+        // Do not restart a service whose role an action has assigned, for example by a promotion. The restarted service
+        // would lose that role, and take the role from its own configuration.
         if (desired.role().isPresent()) {
             return Optional.of("an action has set its role");
         }
@@ -114,8 +114,8 @@ public record RepairRules(FleetView view) {
      * Returns true if the service's stored state confirms the failure that this node has found. The stored state is
      * written by a single node, called the reporting node.
      *
-     * <p>No confirmation is needed if the probe examines the local host and this node is not the reporting node. The
-     * method then returns true, because the reporting node's result says nothing about this node's host.
+     * <p>Also returns true if the stored state cannot confirm the failure. That is the case if the probe examines the
+     * local host and another node is the reporting node. The other node's result says nothing about this node's host.
      */
     boolean isAgreed(ServiceDefinition service, boolean isReporter) {
         return (!isReporter && service.handling().local().contains(Handling.PROBE))

@@ -117,8 +117,9 @@ final class Repairs {
     }
 
     /**
-     * Returns true if the last repair attempt finished less than half a probe interval ago. The probe that directly
-     * follows an attempt must not trigger the next attempt, so the next attempt then waits for a regular probe.
+     * Returns true if the last repair attempt finished less than half a probe interval ago. The caller then postpones
+     * the next attempt until a regular probe has failed. The probe that directly follows an attempt must not trigger
+     * another attempt.
      */
     boolean hasJustTried(long nanos) {
         return failure.lastAttemptNanos.isPresent()

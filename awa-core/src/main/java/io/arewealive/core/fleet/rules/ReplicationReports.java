@@ -26,8 +26,8 @@ final class ReplicationReports {
     private static final long LASTING_NANOS = Duration.ofSeconds(30).toNanos();
 
     /**
-     * How long a master switch waits for a service that has stopped reporting its replication state. The wait is needed
-     * because a replica may be slow to answer while it is syncing.
+     * How long a master switch keeps waiting if probes of the service no longer return a replication state. A replica
+     * may be slow to answer while it is syncing, so a later probe may return the state again.
      */
     private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
 

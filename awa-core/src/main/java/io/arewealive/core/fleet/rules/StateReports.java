@@ -136,9 +136,9 @@ final class StateReports {
     }
 
     /**
-     * Returns false during a grace period, and true otherwise. The grace period begins when a known cause of a failure,
-     * such as a running action or maintenance, stops applying. The period gives the service time to recover. It lasts
-     * one probe interval plus 3 s, and at most 13 s for checks.
+     * Returns false while the grace period after a known cause is running, and true otherwise. A known cause, such as a
+     * running action or maintenance, explains a failure. When the cause stops applying, the grace period gives the
+     * service time to recover. The period lasts one probe interval plus 3 s, and at most 13 s for checks.
      */
     private boolean isCauseSettled(Optional<String> cause, long nanos) {
         if (cause.isPresent()) {

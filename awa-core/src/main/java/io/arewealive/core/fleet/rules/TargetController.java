@@ -228,8 +228,8 @@ public final class TargetController {
         if (isReporter && replication.takeRequest(view)) {
             decisions.add(new TargetDecision.ProbeAgain());
         }
-        // If a service that was stopped on request responds again, stop marking the service as stopped. The service was
-        // started manually or by a reboot, and the mark would mute a later crash.
+        // Clear the "stopped" flag if a service that was stopped on request responds again. The service has been
+        // started manually or by a reboot, and the flag would mute a later crash.
         if (isReporter && view.records().hasRespondedSinceStop(key)) {
             decisions.add(new TargetDecision.EndStop());
         }
@@ -259,9 +259,10 @@ public final class TargetController {
         Optional<String> ofNode = rules.ofThisNode(definition);
         boolean asksSystemd = ofService.isEmpty() && ofNode.isEmpty() && restartDelay.beginsQuery(nanos);
         Optional<String> local = ofNode.or(() -> restartDelay.reason(failingSinceNanos.orElse(nanos), nanos));
-        // Choose the note that tells operators why the service is not restarted. A reason that applies only to this
-        // node is omitted if another node on the service's host may restart the service. No note is shown while an
-        // action is running, because the status already shows the action.
+        // Choose the note that tells operators why the service is not restarted. A reason that applies to all nodes
+        // comes first. A reason that applies only to this node is shown only if no other node on the service's host may
+        // restart the service. No note is shown while an action is running, because the status already shows the
+        // action.
         boolean isOnlyNode = isRestarter
                 || ServiceHosts.nodesOn(definition.info().host(), view.status().nodes())
                         .isEmpty();
@@ -299,7 +300,8 @@ public final class TargetController {
     }
 
     /**
-     * Returns true if this target has a confirmed state, from a probe that ran after the other target began to fail.
+     * Returns true if this target's state is confirmed and recent enough to tell whether it explains the failure of
+     * {@code other}. The latest probe of this target must have run after {@code other} began to fail.
      */
     private boolean isKnownSince(TargetController other) {
         return !results.isInDoubt()

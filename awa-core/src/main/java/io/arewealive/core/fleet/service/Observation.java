@@ -49,7 +49,10 @@ public record Observation(
     public enum JustifiedRepair {
         /** Justifies no repair, because a repair would not help or would prolong the failure. */
         NONE,
-        /** Justifies a single run of a check's repair action, which may be meant to install a missing program. */
+        /**
+         * Justifies a single run of a check's repair action. Used if the check's program is missing or not executable,
+         * because the action may be meant to install the program.
+         */
         ONE_ACTION,
         /** Justifies a check's repair action, such as freeing disk space or renewing a certificate. */
         ACTION,

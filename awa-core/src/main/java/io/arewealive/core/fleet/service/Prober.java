@@ -85,9 +85,9 @@ public record Prober(
      * Thaler and Ravishankar, 1996).
      */
     public static Optional<Prober> of(String service, Collection<Prober> available) {
-        // Prefer the nodes that can reach the service. Skip this preference if a node that knows the service runs an
-        // earlier version that does not report unreachable services. Otherwise, the nodes might disagree about which
-        // node monitors the service.
+        // Prefer the nodes that can reach the service. Earlier versions do not report unreachable services. Skip the
+        // preference if a node with such a version knows the service, so that all nodes choose the same monitoring
+        // node.
         boolean isAgreed = available.stream()
                 .filter(each -> each.services().contains(service))
                 .allMatch(each -> each.unreachable().isPresent());

@@ -5,8 +5,8 @@ package io.arewealive.core.fleet.service;
  *
  * @param role the role that AWA expected when it observed the state
  * @param isLasting whether an abnormal state has lasted longer than a restart or a master switch would explain
- * @param checkedFor the revision of a running demote action that started before the probe, or 0 if there is none. The
- *     revision proves to that action that the state is fresh
+ * @param checkedFor the revision of the running demote action's record, if the action started before the probe;
+ *     otherwise 0. The demote action compares this revision with its own to verify that the state is fresh
  */
 public record ReplicationRecord(ReplicationState state, String role, boolean isLasting, long checkedFor) {
 

@@ -100,8 +100,9 @@ public record ServiceRecord(
     }
 
     /**
-     * Returns true if a machine with this record counts as unexpectedly stopped, given its current state and known
-     * cause. The machine may pass through other states between running and stopped.
+     * Returns true if the machine counts as unexpectedly stopped. That is the case if the machine was running, and has
+     * now stopped without a known cause. The machine may have passed through another state between running and stopped.
+     * The result stays true until the machine runs again.
      */
     public boolean stopsUnexpectedly(StateCode now, Optional<String> cause) {
         boolean hasRun = code == StateCode.RUNNING

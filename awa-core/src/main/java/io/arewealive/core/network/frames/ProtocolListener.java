@@ -20,8 +20,8 @@ public interface ProtocolListener {
 
     /**
      * Called when this node should introduce itself to a peer, because the peer may know neither this node nor its
-     * cluster. The call is made only while the JGroups view is suspended, after the peer has sent a discovery request
-     * or this node has connected to the peer.
+     * cluster. That happens after the peer has sent a discovery request, and after this node has connected to the peer.
+     * Called only while the JGroups view is suspended.
      */
     void greetingNeeded(Address peer);
 

@@ -48,8 +48,8 @@ final class AbsentNodes {
     private final Map<PhysicalAddress, Member> members = new BoundedMap<>(MAX_ENTRIES);
 
     /**
-     * The addresses that have sent discovery requests. These addresses have their own size limit so that they cannot
-     * displace the addresses of members. A client can claim any number of addresses.
+     * The addresses that have sent discovery requests. A client can claim any number of addresses, so this set has its
+     * own size limit. These addresses therefore cannot displace the addresses of members.
      */
     private final Set<PhysicalAddress> requesters = BoundedMap.set(MAX_REQUESTERS);
 
@@ -103,8 +103,8 @@ final class AbsentNodes {
     }
 
     /**
-     * Forgets an address that was removed from the node table, unless a member was seen at the address. An address at
-     * which no member was seen can come from an outdated copy of the node table with which this node started.
+     * Forgets an address that was removed from the node table, unless a member was seen at the address. If no member
+     * was seen there, the address may just be outdated: this node may have started with an old copy of the node table.
      */
     synchronized void unconfigured(PhysicalAddress address) {
         if (!wasSeen(address)) {

@@ -283,9 +283,9 @@ public final class PeerDiscovery extends Discovery {
         super.addResponse(response, overwrite);
         silentAddresses.responded(response.getPhysicalAddr());
         Search search = currentSearch;
-        // Stop waiting for an address only if the response describes a non-member. A member sends one response for each
-        // member of its view, in any order. Its first response must not complete the search, because the response that
-        // describes the coordinator may not have arrived yet.
+        // Stop waiting for an address only if a non-member has responded. A member sends several responses, one for
+        // each member of its view, in any order. The first of these responses must not complete the search, because the
+        // response that describes the coordinator may not have arrived yet.
         if (search != null && response.getPhysicalAddr() != null && !response.isServer()) {
             search.done(response.getPhysicalAddr());
         }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class SilentAddresses {
 
     /**
-     * The longest interval between two requests to a silent address, in searches. This is usually about one minute,
-     * which is acceptable because a starting node contacts the other nodes itself.
+     * The maximum number of searches between two requests to a silent address. That many searches usually take about
+     * one minute. The delay is acceptable because a starting node contacts the other nodes itself.
      */
     static final int MAX_ATTEMPTS = 64;
 

@@ -48,9 +48,9 @@ public final class TableRoutes {
      * Creates empty routes.
      *
      * @param lookups resolves host names
-     * @param duplicateWait how long this node initially contacts only its own address in the node table, if that
-     *     address differs from its actual address. If this node runs on a copy of a data directory, the original node
-     *     answers from that address
+     * @param duplicateWait the time allowed for detecting that this node runs on a copy of a data directory. The wait
+     *     applies only if the node table lists this node at an address other than its actual address. During the wait,
+     *     this node uses no address from the table except that listed address, where the original node would answer
      */
     public TableRoutes(
             NodeId self, HostResolver resolver, Executor lookups, LongSupplier nanos, Duration duplicateWait) {
@@ -62,8 +62,8 @@ public final class TableRoutes {
     }
 
     /**
-     * Replaces the addresses from the node table. They include this node only if the address in its row differs from
-     * its actual address.
+     * Replaces the addresses from the node table. This node's own entry is included only if the entry differs from this
+     * node's actual address.
      */
     public synchronized void setAddresses(Map<NodeId, PeerAddress> addresses) {
         if (!isUsed) {

@@ -24,8 +24,8 @@ public final class HandshakeErrors {
     private static final String NO_KEYS_ALERT = "handshake_failure";
 
     /**
-     * Parts of the JDK's error messages for the TLS alerts that abort a handshake. The JDK reports the last of these
-     * messages if the peer sent its alert before it had the session key.
+     * Parts of the JDK's error messages for the TLS alerts that abort a handshake. The "Insufficient buffer" message
+     * appears if the peer sent its alert before it had the session key.
      */
     private static final List<String> CLOSING_ALERTS =
             List.of("close_notify", "user_canceled", "Insufficient buffer remaining for AEAD");

@@ -54,8 +54,9 @@ final class KeyFileWatch {
     }
 
     /**
-     * Returns true if the connection should be replaced now. One of the connection's two nodes waits until the next
-     * check of the key file. If both nodes reconnected at the same time, both connections would be closed.
+     * Returns true if this node should replace the connection now. If both nodes of a connection reconnected at the
+     * same time, both new connections would be closed. One node therefore goes first, and the other node waits until
+     * its next check of the key file.
      */
     private boolean isDue(NodeConnection connection) {
         return !server.isRenewedByPeer(connection) || !deferred.add(connection);

@@ -14,10 +14,10 @@ import java.util.function.Function;
  * <p>A node with too little CPU time cannot renew its leases reliably, and may switch to a longer duration, called a
  * "long lease". This class then returns the timing for the long lease.
  *
- * <p>If all cluster-wide settings have their defaults, this class may use the lease duration from this node's own
- * configuration instead; see {@link #usesOwnLease}. Older AWA versions use the node's own duration in that case, so
- * switching to the cluster's default could shorten the lease during an upgrade. The node's own duration applies only
- * until {@link SettingsAdoption} has compared the configurations of all nodes.
+ * <p>While no cluster-wide setting is stored, this class may use the lease duration from this node's own configuration;
+ * see {@link #usesOwnLease}. Older AWA versions do the same. If this class used the cluster's default instead, an
+ * upgrade could shorten the lease. The node's own duration applies only until {@link SettingsAdoption} has compared the
+ * configurations of all nodes.
  */
 public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
@@ -52,9 +52,9 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
      * Returns true if this node may extend its lease to cope with CPU starvation, under the given cluster-wide
      * settings. An explicitly configured lease or profile forbids the extension.
      *
-     * <p>However, a non-default lease in this node's own configuration forbids the extension only after the cluster has
-     * adopted that lease as a cluster-wide setting. Otherwise, this node would be held to the short default lease
-     * during a rollout.
+     * <p>The exception is a non-default lease that is set only in this node's own configuration. Such a lease does not
+     * forbid the extension until the cluster adopts it as a cluster-wide setting. During a rollout, this node may still
+     * be using the short default lease, and must be able to extend it.
      */
     public boolean leavesChoice(Map<String, String> cluster) {
         return statesNoLease(cluster) && (!isOwnTheDefault || statesNoLease(own.clusterSeed()));

@@ -38,8 +38,8 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
             fields -> new ReleaseValues(fields.flag("database"), texts(fields.object("values"))));
 
     /**
-     * The placeholder for the previous value of a setting that was already in use before the instances first agreed on
-     * a value. When an actual value replaces the placeholder, the setting does not count as changed.
+     * The placeholder for a previous value that is not known, because the setting was in use before the instances first
+     * agreed on a value. Replacing the placeholder with an actual value does not count as a change of the setting.
      */
     private static final String UNKNOWN = "";
 
@@ -59,7 +59,8 @@ record ReleaseValues(boolean hasDatabase, Map<String, String> values) {
 
     /**
      * Returns the values that a release of the application can change at any time. Without a database, the result omits
-     * the lease duration, because such a cluster compares the lease durations of its nodes only once.
+     * the lease duration. Such a cluster can adopt a lease duration only once, when it first compares the
+     * configurations of its nodes.
      */
     ReleaseValues changeable() {
         Map<String, String> changeable = new TreeMap<>(values);

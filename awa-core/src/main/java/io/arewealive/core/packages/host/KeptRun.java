@@ -32,7 +32,8 @@ public record KeptRun(Path directory) {
     }
 
     /**
-     * Runs the query, and treats a missing response as a shutdown, because the shutdown may be what keeps systemd busy.
+     * Runs the query, and returns true if systemd reports a shutdown. Also returns true if systemd does not respond,
+     * because a shutdown may be keeping systemd busy.
      */
     static boolean mayHostBeStopping(NodeExec exec, ProgramCall query) throws InterruptedException {
         Execution answer = exec.runUnrecorded("systemctl", query.forPackage());

@@ -91,8 +91,8 @@ public interface PackageControl {
     }
 
     /**
-     * Logs the output of a start or a stop. Only packages with resources log it, because their passwords are known and
-     * can be masked.
+     * Logs the output of a start or a stop. The output may contain passwords, so only packages with resources log it.
+     * AWA knows the passwords of resources and can mask them.
      */
     default void log(String output) {}
 

@@ -63,8 +63,10 @@ final class PlacedAddress {
     private final Optional<IpPrefix> network;
     /**
      * The address as it is actually assigned. If the interface has another address in the same network, a host prefix
-     * (/32 or /128) is used. With the network's prefix, this address could become the primary address of the network.
-     * Removing it would then make the kernel delete the network's secondary addresses too.
+     * (/32 or /128) is used instead of the network's prefix.
+     *
+     * <p>With the network's prefix, this address could become the interface's primary address in that network. When a
+     * primary address is removed, the kernel also deletes the secondary addresses in the same network.
      */
     private final IpPrefix placed;
 

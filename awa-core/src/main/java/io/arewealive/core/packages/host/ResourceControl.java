@@ -182,9 +182,10 @@ record ResourceControl(
     }
 
     /**
-     * Returns the shell commands that stop a resource and store the exit code in {@code code}. If the call to stop a
-     * systemd unit times out while the stop deadline is extended, the call is repeated. The timeout has only killed
-     * {@code systemctl}, and systemd is still stopping the unit.
+     * Returns the shell commands that stop a resource and store the exit code in {@code code}.
+     *
+     * <p>For a systemd unit, a stop call that times out is repeated as long as the stop deadline is extended. The
+     * timeout kills only {@code systemctl}, so systemd is still stopping the unit.
      */
     private String stopCommand(int index) {
         Resource resource = resources().get(index);
@@ -212,8 +213,10 @@ record ResourceControl(
     /**
      * Returns the shell commands that set {@code millis} to the stop timeout of a resource, in milliseconds. The
      * resource gets the remaining time, minus a reserve for the resources that stop after it. It gets at least an equal
-     * share of the remaining time. The time is divided because an agent resorts to force only shortly before its
-     * timeout.
+     * share of the remaining time, but never more than the resource's own stop timeout.
+     *
+     * <p>The time is divided because an agent resorts to force only shortly before its timeout. If one resource got all
+     * the remaining time, its agent could leave no time for the other resources.
      */
     private String stopTime(int index) {
         long reserve = resources().stream()
@@ -324,7 +327,8 @@ record ResourceControl(
                 ResourceState state = stateOf(resource, status);
                 if (state instanceof ResourceState.Degraded) {
                     worst = new ResourceState.Degraded(resource.label() + " is degraded" + reason(resource, status));
-                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) { // only degraded: a stop would fail
+                } else if (!runs(state) && (wasAbsent || resource.isAbsent())) {
+                    // Report a missing agent only as degraded, because a stop would fail without the agent.
                     worst = new ResourceState.Degraded(resource.label() + " is unknown: its agent is missing");
                 } else if (state instanceof ResourceState.Unknown) {
                     return StatusAnswers.uncheckable(describeFailure(resource, status));

@@ -152,8 +152,8 @@ public final class StopSupervisor implements AutoCloseable {
     /**
      * Registers the stop command of a package. Must be called before the package is started.
      *
-     * @param trouble the run's secret, which the supervisor sends if it cannot stop the package after this process has
-     *     exited or the permission has expired
+     * @param trouble the run's secret that reports a failed stop. The supervisor sends the secret only for a stop that
+     *     it makes on its own, after this process has exited or the permission has expired
      * @param stop a shell command without line breaks that exits with 0 when the package is stopped
      * @param limit the timeout for the command
      * @throws IOException if the supervisor does not confirm the registration

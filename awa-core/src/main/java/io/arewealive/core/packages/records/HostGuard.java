@@ -18,8 +18,8 @@ public record HostGuard(boolean byAgent, Duration resetTime) {
      */
     public static HostGuard of(PackageDefinition definition, boolean hasAgents, Duration resetTime) {
         if (definition.watchdog() && definition.agentsFirst() && hasAgents) {
-            // Add the time allowed for the stop to the reset time. Normally the lease includes the stop time, but with
-            // a fence agent it does not; see leaseExtension.
+            // Add the time allowed for the stop to the reset time. The reset time counts from the expiry of the lease.
+            // Normally the lease is extended by the stop time, but not with a fence agent; see leaseExtension.
             return new HostGuard(true, resetTime.plus(definition.stopAllowance()));
         }
         return definition.watchdog()

@@ -50,8 +50,8 @@ public record PackageEvents(PackageReport report, List<ClusterEventDraft> notice
     }
 
     /**
-     * Returns the report and the event that accompany the alert for a package that should be running, but that no node
-     * runs.
+     * Returns the report and the event that accompany the alert "no node runs this package". That alert is raised for a
+     * package that should be running.
      */
     public static PackageEvents missed(String name, PackageReport last) {
         String message = "no node runs " + name

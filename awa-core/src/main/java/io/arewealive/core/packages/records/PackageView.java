@@ -304,8 +304,8 @@ public final class PackageView {
      *
      * <ul>
      *   <li>The package {@linkplain Presence#outlastsNode outlasts its node}, so a timeout does not prove a stop.
-     *   <li>The run has a fence or a watchdog, or the presence has a problem. Better evidence of the stop than a
-     *       timeout can then be expected. This case does not apply in the state {@code UNANSWERED}, where the node has
+     *   <li>Better evidence of the stop than a timeout can be expected, because the run has a fence or a watchdog, or
+     *       the presence has a problem. This case does not apply in the state {@code UNANSWERED}, where the node has
      *       merely failed to answer a probe.
      * </ul>
      */

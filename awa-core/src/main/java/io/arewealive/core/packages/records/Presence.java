@@ -74,8 +74,9 @@ public record Presence(
      * @param name the node's name at that time
      * @param address the host name or address of the node's machine
      * @param incarnation the node's incarnation; 0 if the node has not written the record itself
-     * @param facts the facts that the node has reported. They are updated only while the package is started or stopped.
-     *     In the other states the node may have to be fenced, and each change of the record would delay the fencing
+     * @param facts the facts that the node has reported. The node updates them only while it holds the package or has
+     *     found it stopped. At other times the node may have to be fenced, and each change of the record would delay
+     *     the fencing
      */
     public record Host(NodeId id, String name, String address, long incarnation, HostFacts facts) {
         public Host(NodeId id, String name, String address, long incarnation) {
@@ -192,8 +193,8 @@ public record Presence(
     }
 
     /**
-     * Returns true if a fence agent has powered the host off, and the node has not reported since. Only fencing sets a
-     * defect in the state {@code PRESUMED}.
+     * Returns true if a fence agent has powered the host off, and the node has not reported since. A defect in the
+     * state {@code PRESUMED} identifies this case, because only fencing sets a defect in that state.
      */
     public boolean isFenced() {
         return state == State.PRESUMED && defect.isPresent();

@@ -33,8 +33,8 @@ public final class PresenceRecords {
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
-                    // Set "frozen" for a slow stop too, so that nodes with older AWA versions wait for the slow stop.
-                    // These nodes never presume that a frozen run has stopped.
+                    // Set "frozen" also for a slow stop without a watchdog. Older AWA versions do not know slow stops,
+                    // but they never presume that a frozen run has stopped. The flag therefore makes them wait.
                     .putIfSet("frozen", presence.run().isUnbounded())
                     .putIfSet(
                             "onlySlow",

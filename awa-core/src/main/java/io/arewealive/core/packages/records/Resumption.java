@@ -5,8 +5,8 @@ import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
 
 /**
- * Records that a server stopped a package in maintenance only because the server was shutting down, so that the server
- * restarts the package when it returns.
+ * Records that a server must restart a package when the server returns. The package is in maintenance, and the server
+ * stopped it only because the server itself was shutting down.
  *
  * @param incarnation the incarnation of the node that wrote this record
  * @param desiredRevision the revision of the desired state at the stop; any later operator command cancels the

@@ -101,8 +101,8 @@ final class FenceRules {
 
     /**
      * Returns true if another package is responsible for fencing the host. One call of the fence agent covers all
-     * packages of a lost host, so only one package makes the call. The responsible package is the first by name among
-     * the packages that another node can take over.
+     * packages of a lost host, so only one package makes the call. Of the packages that another node can take over, the
+     * package whose name sorts first is responsible.
      */
     private static boolean isLeftToOtherPackage(PackageStep step, Presence presence) {
         return step.usesAgent(presence)

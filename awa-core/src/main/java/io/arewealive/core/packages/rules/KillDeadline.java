@@ -38,9 +38,11 @@ final class KillDeadline {
     }
 
     /**
-     * Returns true if this node's stored presence prevents other nodes from taking over after a timeout. The state
-     * {@code KEPT} does not count, because it may be outdated. This node replaces {@code KEPT} when it adopts the
-     * running package, and that write may already have been applied without this node knowing.
+     * Returns true if this node's stored presence prevents other nodes from taking over after a timeout.
+     *
+     * <p>The state {@code KEPT} does not count, because this node's copy of the record may be outdated. When this node
+     * adopts the running package, it overwrites {@code KEPT}. The cluster may have applied that write without this node
+     * knowing.
      */
     private static boolean isTakeoverBlocked(PackageStep step, Presence.Run run) {
         Presence own = step.view().own().orElse(null);

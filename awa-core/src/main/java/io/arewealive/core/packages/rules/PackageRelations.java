@@ -145,8 +145,8 @@ public final class PackageRelations {
     }
 
     /**
-     * Returns whether this package precedes the other one in the start order. It also has priority if both require the
-     * same node.
+     * Returns whether this package precedes the other one in the start order. If two packages that must run apart are
+     * on the same node, the package that comes first may stay.
      */
     boolean precedes(String name, String other) {
         return order.indexOf(name) < order.indexOf(other);

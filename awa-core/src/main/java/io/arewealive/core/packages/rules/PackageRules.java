@@ -56,8 +56,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     /**
      * A reason to move a package to another node, although this node can run the package.
      *
-     * @param reason identifies the move. Each move is made only once. If the package cannot run on the other node and
-     *     returns, it therefore stays on this node
+     * @param reason identifies the move. The package moves only once for each reason, so a package that fails on the
+     *     other node and returns is not moved again
      * @param steady how long the reason must persist before the move
      * @param rest how long this node waits before it claims the package again
      */
@@ -326,8 +326,8 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
     }
 
     /**
-     * Returns a move if this node cannot start another package of the group, and a ready node has reported no such
-     * defect.
+     * Returns a move if another package of the group cannot be started on this node, but may work elsewhere. There must
+     * be a ready node that has reported no defect for that package.
      */
     private Optional<Move> unusableBeside(String name) {
         return group(name).stream()

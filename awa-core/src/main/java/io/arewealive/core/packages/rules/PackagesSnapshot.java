@@ -198,9 +198,9 @@ public record PackagesSnapshot(
     }
 
     /**
-     * Returns true if the package has failed on another node. If so, this node stops waiting for the handover when it
-     * closes. This node may be the only node that can run the package, so further attempts on other nodes must not
-     * delay this node's restart.
+     * Returns true if the package has failed on another node. If so, a closing node stops waiting for the handover. The
+     * closing node may be the only node that can run the package, so it should restart soon instead of waiting for
+     * further attempts on other nodes.
      */
     private boolean hasFailedElsewhere(PackageView view) {
         return view.lastFailure().isPresent()
@@ -208,9 +208,11 @@ public record PackagesSnapshot(
     }
 
     /**
-     * Returns true if other nodes are waiting for a probe from this node. A closing node stops probing once it has
-     * stopped all its packages. If an operator command then starts a new probe round, the other nodes cannot start the
-     * package until this node has left the cluster.
+     * Returns true if other nodes are waiting for a probe from this node. If so, a closing node stops waiting for the
+     * handover.
+     *
+     * <p>A closing node stops probing once it has stopped all its packages. If an operator command then starts a new
+     * probe round, the other nodes cannot start the package until the closing node has left the cluster.
      */
     private boolean isOwnProbeAwaited() {
         return definitions.keySet().stream()

@@ -12,8 +12,8 @@ import java.util.Optional;
  * Decides how long the stop of a healthy package waits for systemd. As long as the lease is renewed, the stop timeout
  * restarts at each evaluation of the rules.
  *
- * <p>For example, assume that the timeout is 100 s, and that the host is partitioned 200 s into the stop. The host
- * gives up about 300 s into the stop, as if the stop had begun with the partition.
+ * <p>For example, assume that the timeout is 100 s, and that the host is partitioned 200 s into the stop. The lease is
+ * no longer renewed, so the timeout no longer restarts. The host gives up 100 s later, about 300 s into the stop.
  *
  * @param sinceNanos when the stop began, by the monotonic clock
  * @param since when the stop began, in cluster time
@@ -22,8 +22,8 @@ import java.util.Optional;
 record PlannedStop(long sinceNanos, Instant since, Duration limit) {
     /**
      * How long a stop runs before it is recorded as slow. Most stops finish sooner and need no record. The delay is
-     * short because, until the record is stored, a partition can let another node start the package while it is still
-     * stopping here.
+     * short because only the record makes other nodes wait. Until the record is stored, a partition can let another
+     * node start the package while the package is still stopping here.
      */
     private static final Duration RECORD_DELAY = Duration.ofSeconds(2);
 

@@ -32,8 +32,8 @@ final class PresenceRules {
      */
     void observe(PackageStep step) {
         State stored = stored(step).state();
-        // A late stop is harmless for a package that consists only of addresses, because no node takes an address that
-        // is still in use.
+        // A late stop is harmless for a package that consists only of addresses, because the next node does not assign
+        // an address while another host still uses it.
         if (stored == State.STOPPED || !step.view().definition().scripted()) {
             wasLate = false;
         } else {
@@ -124,8 +124,9 @@ final class PresenceRules {
 
     private Presence ofProbe(PackageStep step, Presence stored) {
         boolean hadRun = stored.mayRun() && stored.state() != State.UNANSWERED;
-        // Keep the earlier run's HostGuard only if the guard does not use the watchdog. The watchdog is no longer armed
-        // after the host has been reset.
+        // Describe the run to store if the probe finds that the package is not stopped. That run inherits the earlier
+        // run's HostGuard, unless the guard uses the watchdog. The watchdog cannot be relied on, because it is no
+        // longer armed after the host has been reset.
         Presence.Run found = hadRun && !stored.run().guard().byWatchdog()
                 ? stored.run().unsupervised()
                 : stored.run().over();

@@ -89,9 +89,9 @@ final class ProbeRules {
                         .own()
                         .filter(own -> own.state() == Presence.State.STOPPED)
                         .isPresent();
-        // Do not probe while this node is closing and the stop of its own run has not been recorded yet, because a
-        // probe would delay the write. Otherwise keep probing while closing: this node may stay up for another package,
-        // and other nodes may be waiting for its probes.
+        // A closing node normally keeps probing: it may stay up for another package, and other nodes may be waiting for
+        // its probes. However, do not probe until the stop of this node's own run is recorded, because a probe would
+        // delay that write.
         boolean awaitsRecord = step.local().isClosing()
                 && step.view()
                         .own()
@@ -259,9 +259,9 @@ final class ProbeRules {
     }
 
     /**
-     * Records that a run has stopped. Normally, this node must probe the package again when its maintenance ends. If
-     * the maintenance ended during the run, that probe is skipped, because the stop has just verified the package's
-     * state.
+     * Records that a run has stopped. Normally, this node must probe the package again after the node's maintenance has
+     * ended. If the node's maintenance ended during the run, that probe is skipped, because the stop has just verified
+     * the package's state.
      */
     void runEnded(long inRound) {
         wasNodeInMaintenance = false;

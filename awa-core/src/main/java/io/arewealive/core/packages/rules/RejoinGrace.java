@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * stops. For example, the ports of a restarted switch come up seconds apart. A holder on the last port has long since
  * stopped its package, and only needs to reconnect to report the stop.
  *
- * <p>There is no grace period if the quorum was missing only for a Raft election. The loss of the holder may itself
- * have caused that election, because the holder may have been the Raft leader. Not thread-safe.
+ * <p>There is no grace period if the quorum was missing only for a Raft election. Such a short outage need not be a
+ * network problem: if the holder was the Raft leader, the loss of the holder itself causes an election. Not
+ * thread-safe.
  */
 final class RejoinGrace {
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -28,7 +29,7 @@ final class RejoinGrace {
     /** The nodes that were lost at any time during the current quorum outage. */
     private final Set<NodeId> lost = new HashSet<>();
 
-    /** When the quorum returned, for each node that has not been online since. */
+    /** The nodes that have not been online since the quorum returned, each with the time of that return. */
     private final Map<NodeId, Long> absent = new HashMap<>();
 
     private OptionalLong outageNanos = OptionalLong.empty();

@@ -15,7 +15,7 @@ import java.util.Optional;
  * due, and deletes the record after one start attempt. Not thread-safe.
  */
 final class ResumptionRules {
-    /** How long the check and the write may delay the stop. */
+    /** How long a closing server may delay a package's stop to check the package and write the resumption. */
     private static final Duration CLOSE_DELAY = Duration.ofSeconds(3);
 
     /**

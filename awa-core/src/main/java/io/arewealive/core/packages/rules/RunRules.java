@@ -128,10 +128,10 @@ final class RunRules {
             return phase == Phase.DETACHING;
         }
         keepNanos = OptionalLong.of(keepNanos.orElse(step.nanos()));
-        // Setting isKept makes this node write KEPT to its presence record. Set it only after the record says STARTED.
-        // If this process has just adopted the package, the record may still say KEPT from the previous process, while
-        // this process's write of STARTED is in flight. If isKept were set at once, the check below would accept the
-        // old KEPT and detach too early.
+        // Setting isKept makes this node write KEPT to its presence record. Set isKept only after the record says
+        // STARTED, so that a KEPT in the record is known to come from this process. Just after an adoption, the record
+        // may still say KEPT from the previous process, while this process's write of STARTED is in flight. The check
+        // below would mistake that old KEPT for the new one, and detach too early.
         isKept |= isRecorded(step);
         if (isKept && isRunning() && isRecorded(step)) {
             phase = Phase.DETACHING;
@@ -164,9 +164,9 @@ final class RunRules {
     private boolean mayStart(PackageStep step, Lease lease) {
         if (!lease.holder().exitProofDigest().equals(step.local().stoppedDigest())
                 || step.local().hasExpiredSupervisor()) {
-            // Give up the lease if it was claimed with the digest of a stop supervisor that has since expired or been
-            // replaced. When that supervisor sends its exit proof, other nodes release the lease, so no run may start
-            // under it.
+            // Give up the lease, because it is tied to a stop supervisor that has expired or been replaced. The lease
+            // was claimed with the digest of that supervisor's exit proof. Other nodes release the lease as soon as the
+            // supervisor sends the proof, so no run may start under this lease.
             candidacy.resign(step, SHORT_DELAY);
             return false;
         }
@@ -188,9 +188,11 @@ final class RunRules {
     }
 
     /**
-     * Begins to announce a new run in this node's presence record. Does nothing until the record says that the package
-     * is stopped here. Otherwise a delayed write that records the previous stop could overwrite the announcement. This
-     * condition does not apply to a run that adopts a running package.
+     * Begins to announce a new run in this node's presence record.
+     *
+     * <p>Does nothing until the record says that the package is stopped here. The wait keeps a delayed write of the
+     * previous stop from overwriting the announcement. A run that adopts a running package does not wait for a recorded
+     * stop.
      */
     private void announce(PackageStep step, Lease lease) {
         isKept = awaitsAdoption(step);
@@ -250,8 +252,9 @@ final class RunRules {
     }
 
     private void watch(PackageStep step, Lease lease) {
-        // Stop the package if the stored presence no longer says STARTED or KEPT. This can happen even though this node
-        // still holds the lease: the stop supervisor may have tried to stop the package, successfully or not.
+        // Stop the package if the stored presence no longer says STARTED or KEPT. The presence can change even though
+        // this node still holds the lease. The stop supervisor may have tried to stop the package, and its report of a
+        // successful or failed stop may have been stored.
         if (step.view()
                 .own()
                 .filter(own -> own.state() != Presence.State.STARTED && own.state() != Presence.State.KEPT)

@@ -18,8 +18,8 @@ public final class SharedUnits {
     private SharedUnits() {}
 
     /**
-     * Returns the reason why a package must not use this host, by package name, for each package whose unit belongs to
-     * another package.
+     * Finds the packages that must not run on this host, because one of their units belongs to another package. Returns
+     * a message for each such package, by package name.
      *
      * @param units the units in this host's package files, by package name
      */

@@ -20,8 +20,8 @@ public enum StatusPhase {
     /** A probe before a start, which expects the package to be stopped. */
     PROBE,
     /**
-     * A standby's search for a second run. A degraded state does not prove a second run, because a script with a syntax
-     * error returns the same exit code.
+     * A standby checks whether the package is also running on its own host. A degraded state does not prove such a
+     * second run, because a script with a syntax error returns the same exit code.
      */
     SEARCH,
     /** A server's adoption of a package that its previous process has left running. The first regular check follows. */

@@ -17,18 +17,19 @@ final class StatusScope {
     private boolean isLocal;
     private boolean seesOtherRun;
 
-    /** The revision of the report that the package runs on another node; 0 if that is not known. */
+    /** The revision of the holder's report while the package is known to run on another node; otherwise 0. */
     private long otherRun;
 
     private boolean isCallBesideRun;
     private OptionalLong stoppedNanos = OptionalLong.empty();
 
     /**
-     * Concludes that the status command checks only this host if it has reported "stopped" while the package was
-     * running on another node.
+     * Decides whether the status command is proven to check only this host. The proof is that the command reported
+     * "stopped" here while the package was running on another node.
      *
-     * <p>The conclusion is delayed until the holder has had time to check its own run, and has reported no change. The
-     * holder's run may just have crashed, and then even a command that sees the holder's run reports "stopped".
+     * <p>The proof counts only after a delay, because the holder's run may just have crashed. In that case, even a
+     * command that sees the holder's run reports "stopped". The delay gives the holder time to check its own run. If
+     * the holder reports any change during the delay, the proof is discarded.
      */
     void observe(PackageStep step, boolean runsElsewhere) {
         PackageView view = step.view();

@@ -30,8 +30,8 @@ import java.util.function.Function;
  */
 final class TakeoverRules {
     /**
-     * How long a frozen package stays with a lost node, and how long an online node has to show that it can still
-     * write.
+     * The basic waiting time before this node acts on another node's presence or lease. For example, a frozen package
+     * stays with a lost node for this long, and an online node has this long to show that it can still write.
      */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
@@ -256,10 +256,12 @@ final class TakeoverRules {
     /**
      * Proposes to record the package as presumably stopped.
      *
-     * <p>The presence has digests that identify the reports of the node's stop supervisor. These digests are normally
-     * kept, because a failure report that arrives later shows that the watchdog has not reset the host. If a failed
-     * stop is already recorded, the digests are removed. Otherwise the same failure report would count again after the
-     * watchdog has reset the host.
+     * <p>The presence has digests that identify the reports of the node's stop supervisor. The digests are normally
+     * kept, so that a later report of a failed stop is still recognized. Such a report shows that the watchdog has not
+     * reset the host.
+     *
+     * <p>The digests are removed if a failed stop is already recorded. Otherwise, the old failure report would be
+     * recognized again, although the watchdog has since reset the host.
      */
     private static Proposal presume(PackageStep step, Presence silent) {
         Presence.Run run = silent.state() == State.STOP_FAILED ? silent.run().unsupervised() : silent.run();

@@ -21,9 +21,12 @@ final class FailingTasks {
     private final Map<String, Long> settledAtNanos = new HashMap<>();
 
     /**
-     * Records a failure, and computes when it settles. After the backoff, the next run must last 1.5 times as long as
-     * the failed run, and at least a minute. The failures of a task that fails every few minutes therefore never
-     * settle. If the failed run lasted {@link #LONG_RUN} or more, a minute is enough.
+     * Records a failure, and computes when it settles. The failure settles after the backoff plus a test period for the
+     * next run.
+     *
+     * <p>The test period is 1.5 times as long as the failed run, and at least a minute. A task that fails every few
+     * minutes therefore fails again before its previous failure settles. If the failed run lasted {@link #LONG_RUN} or
+     * more, the test period is just a minute.
      *
      * @param pause the backoff before this node competes again
      */

@@ -11,8 +11,11 @@ import java.util.Set;
  * longer lease than the store has, no matter which pending write is applied.
  *
  * <p>For a change from 2 s to 15 s, the holder first changes the lease in the store, and relies on 15 s once that
- * change is confirmed. For a change from 15 s to 2 s, the holder immediately relies on only 2 s for further renewals.
- * It changes the lease in the store once the time that the earlier renewals guaranteed has elapsed.
+ * change is confirmed.
+ *
+ * <p>For a change from 15 s to 2 s, the holder immediately relies on only 2 s for further renewals. The earlier
+ * renewals still let the holder act for a while. The holder waits until that time has elapsed, and only then shortens
+ * the lease in the store.
  */
 final class GrantedTiming {
 

@@ -119,9 +119,9 @@ final class GroupPlan {
     }
 
     /**
-     * Returns the candidates on which the task has failed, provided that another online candidate has a task for this
-     * leadership that has not failed. Otherwise returns an empty list, because a task that fails everywhere says
-     * nothing about any one node.
+     * Returns the candidates on which the task has failed. The list is empty unless there is a healthy alternative: an
+     * online candidate that has a task for this leadership, and on which the task has not failed. A task that fails
+     * everywhere says nothing about any one node.
      */
     private List<NodeId> failing(List<Candidate> candidates) {
         List<NodeId> failing = new ArrayList<>();
@@ -172,8 +172,8 @@ final class GroupPlan {
             if (leader.isEmpty()) {
                 vacant.computeIfAbsent(others, unused -> new ArrayList<>()).add(name);
             } else {
-                // Order each node's leaderships so that the longest-held leadership moves first. This keeps a task that
-                // has just arrived from being sent back to the node on which it failed.
+                // Order each node's leaderships so that the longest-held leadership moves first. The newest leadership
+                // may have just arrived because its task failed on another node, and should not be sent back there.
                 held.computeIfAbsent(leader.get(), unused -> new PriorityQueue<>(Comparator.comparingLong(Held::token)))
                         .add(new Held(name, state.held().map(HeldLease::lease).orElse(Long.MAX_VALUE), others));
             }
@@ -189,9 +189,9 @@ final class GroupPlan {
         }
 
         /**
-         * Assigns vacant leaderships to the least loaded nodes. Each node gets a consecutive range of the names. The
-         * plan for the leaderships that are still vacant then stays the same, regardless of the order in which the
-         * claims arrive.
+         * Assigns vacant leaderships to the least loaded nodes. Each node gets a consecutive range of the names, which
+         * keeps the plan stable while the claims arrive. In whatever order the claims arrive, a recomputed plan assigns
+         * the remaining leaderships to the same nodes.
          */
         private void assign(List<String> names, List<NodeId> nodes) {
             List<NodeId> takers = new ArrayList<>();

@@ -143,8 +143,12 @@ final class HeldLeadership {
 
     /**
      * Returns true if the leadership must be handed over because its lease no longer suits the candidate's settings.
-     * Two changes since the claim have this effect: another process now needs more time to stop the work, or the
-     * {@linkplain LeadershipRules#freeze freeze option} has changed.
+     * That is the case if one of these settings has changed since the claim:
+     *
+     * <ul>
+     *   <li>The {@linkplain LeadershipRules#setExternalStop external stop time} has increased.
+     *   <li>The {@linkplain LeadershipRules#freeze freeze option} has changed.
+     * </ul>
      */
     boolean isOutgrown() {
         return candidate.externalStopNanos() > claim.externalStopNanos() || candidate.freezes() != claim.freezes();
@@ -179,9 +183,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns true if this node, which is waiting for a {@linkplain LeadershipRules#freeze frozen} leadership, must now
-     * renew the lease on behalf of the holder. If so, also records the attempt. A holder without a quorum cannot renew
-     * its own lease, but must not lose a frozen leadership to another node.
+     * Returns true, and records the attempt, if this node must now renew another node's lease. The nodes that wait for
+     * a {@linkplain LeadershipRules#freeze frozen} leadership renew the lease on behalf of the holder. A holder without
+     * a quorum cannot renew its own lease, but must not lose a frozen leadership to another node.
      */
     boolean takeForeignRenewal(long nowNanos) {
         return candidate.freezes() && takeWrite(FOREIGN_RENEWAL_NANOS, nowNanos);
@@ -290,8 +294,8 @@ final class HeldLeadership {
     }
 
     /**
-     * Keeps renewing the lease for at least the given time from the beginning of the stop, unless the renewals have
-     * already stopped.
+     * Keeps renewing the lease for at least the given time, counted from the beginning of the stop. Has no effect if
+     * the renewals have already stopped.
      */
     void extendStop(Duration time, long nowNanos) {
         if (stage == Stage.STOPPING && isKept(nowNanos)) {
@@ -322,9 +326,9 @@ final class HeldLeadership {
     }
 
     /**
-     * Returns why this node stopped leading, so that the release of the lease can store the reason. Only the first call
-     * returns the reason. If the store refuses a release that includes the reason, the retry is therefore sent without
-     * it.
+     * Returns why this node stopped leading, so that the first attempt to release the lease can store the reason. Later
+     * calls return empty. This way, if the store refuses a release that includes the reason, the retry is sent without
+     * the reason.
      */
     Optional<String> takeReason() {
         Optional<String> reason = unreportedReason;

@@ -58,7 +58,8 @@ final class LeaderPlacement {
     }
 
     /**
-     * Returns whether a task or a driver on an available node needs the leadership. Then only such nodes are elected.
+     * Returns whether a task or a driver on an available node needs the leadership. If so, only nodes with such work
+     * are elected.
      */
     static boolean someoneHasWork(String name, ClusterSnapshot snapshot) {
         return someoneHasWork(snapshot.leadershipState(name).candidates(), snapshot);
@@ -110,9 +111,9 @@ final class LeaderPlacement {
     /**
      * Returns why the previous holder lost the leadership.
      *
-     * <p>If the loss looks like a process exit, but the holder's node reports a disk problem, returns the disk problem.
-     * Such a node has not crashed; it has failed to renew its lease. The stop supervisor releases the lease in the same
-     * way in both cases, so a failed renewal also looks like a process exit.
+     * <p>A failed lease renewal can be recorded as a process exit, because the stop supervisor releases the lease in
+     * the same way in both cases. If the holder's node reports a disk problem, the node has not crashed, but has failed
+     * to renew its lease. The method then returns the disk problem instead of the process exit.
      */
     private String reasonOf(ClusterSnapshot.PreviousHolder previous) {
         ClusterSnapshot.ObservedNode node = snapshot.nodes().get(previous.node());

@@ -77,8 +77,8 @@ public final class LeadershipRules {
     private final FailingTasks failing = new FailingTasks();
 
     /**
-     * The numbers of the leases that this process has given up. The holder record of such a lease may become visible
-     * only after the lease was given up. This node must not then take the record as a reason to lead again.
+     * The numbers of the leases that this process has given up. The holder record of a lease may become visible late,
+     * after the lease was given up. This set keeps such a record from making this node lead again.
      */
     private final Set<Long> givenUp = BoundedMap.set(MAX_GIVEN_UP);
 
@@ -157,8 +157,8 @@ public final class LeadershipRules {
      * Declares that another process stops the work for this leadership when this process exits or stops responding.
      *
      * @param proof the digest of the secret that the other process sends once the work is stopped
-     * @param stop how long stopping may take. The lease in the store is longer by that time; a lease that was granted
-     *     for a shorter time is given up first
+     * @param stop how long stopping may take. This time is added to the lease in the store. If the current lease allows
+     *     less time for the stop, this node gives that lease up
      */
     public void setExternalStop(String name, Supplier<String> proof, Duration stop) {
         findCandidate(name).ifPresent(candidate -> candidate.setExternalStop(proof, stop));
@@ -229,9 +229,11 @@ public final class LeadershipRules {
     }
 
     /**
-     * Sets the predicate that tells whether the cluster may have forgotten a lease, given the time at which the lease
-     * was requested. This node does not use such a lease, even if the holder record names this node. The record proves
-     * nothing here, because the claim may have failed at first and only been applied later by a cluster recovery.
+     * Sets the predicate that tells whether the cluster may have forgotten a lease. The predicate receives the time at
+     * which the lease was requested.
+     *
+     * <p>This node does not use a lease that may have been forgotten, even if the holder record names this node. Such a
+     * record proves nothing: the claim may have failed, and a cluster recovery may have applied the claim later.
      */
     public void leasesLost(LongPredicate requestedNanos) {
         isLeaseLost = requestedNanos;
@@ -345,8 +347,9 @@ public final class LeadershipRules {
     }
 
     /**
-     * Releases the lease of an exited process, unless this node is going to claim the leadership itself. This node
-     * waits for its turn, so that nodes earlier in the claim order can act first.
+     * Releases the lease of an exited process. Does nothing if this node is waiting to claim the leadership, because
+     * the claim itself revokes the lease. The release is delayed until this node's turn, so that nodes earlier in the
+     * claim order can act first.
      */
     private void releaseOrphaned(String name, OrphanedLease left, ClusterSnapshot free) {
         if (find(name, leadership -> leadership.candidate.isEntered() && leadership.stage() == Stage.WAITING)
@@ -621,8 +624,8 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns when the last confirmed renewal of a leadership's expired lease was sent; empty if the lease has not
-     * expired. Called when the leadership is stopped.
+     * If a leadership's lease has expired, returns when the last confirmed renewal was sent. Returns empty if the lease
+     * has not expired. Called when the leadership is stopped.
      */
     public OptionalLong expiredSince(String name) {
         return Objects.requireNonNull(leaderships.get(name)).lease().expiredSince(nowNanos);
@@ -643,8 +646,8 @@ public final class LeadershipRules {
 
     /**
      * Returns the shortened leases that a closing node should set for leaderships whose tasks have not stopped. Only
-     * leaderships with a {@linkplain LeaseTiming long lease} are included. A leadership that has had hooks is excluded,
-     * because another process may rely on its current lease.
+     * leaderships with a {@linkplain LeaseTiming long lease} are included. A leadership is excluded if this node has
+     * ever had a hook for it, because another process may rely on the current lease.
      */
     public List<ShorterLease> leftBehind() {
         return leaderships.values().stream()

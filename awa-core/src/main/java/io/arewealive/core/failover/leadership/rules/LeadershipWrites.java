@@ -46,8 +46,8 @@ final class LeadershipWrites {
     }
 
     /**
-     * Returns true if so many writes are pending that new claims should wait. A claim would otherwise be confirmed
-     * late, when its lease is already used up.
+     * Returns true if so many writes are pending that new claims should wait. A claim that is sent now would be
+     * confirmed so late that the holder could no longer rely on the lease.
      */
     boolean areMany() {
         return pending.size() >= MAX_PENDING;

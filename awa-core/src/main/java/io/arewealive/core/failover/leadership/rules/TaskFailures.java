@@ -80,17 +80,17 @@ final class TaskFailures {
 
         /**
          * How many entries {@link #forgetSome} has removed from {@link #failures} since the pause was last restarted.
-         * Each call removes at most this number plus one, which gives the sequence 1, 2, 4. A new failure doubles the
-         * pause if this number is not 0.
+         * Each call removes at most this number plus one, so successive calls remove up to 1, 2 and 4 entries. If this
+         * number is not 0, the retries have begun, and a new failure doubles the pause.
          */
         private int forgotten;
 
         /**
          * Records a failure of a task, and restarts the group's backoff pause.
          *
-         * <p>The pause is not restarted if {@link #failures} already contains the task. A task that fails on every node
-         * keeps returning to this node. Restarting the pause each time would keep postponing the retries of the group's
-         * other tasks.
+         * <p>The pause is not restarted if {@link #failures} already contains the task. This matters for a task that
+         * fails on every node, and so keeps returning to this node. If each of its failures restarted the pause, the
+         * group's other tasks might never be retried.
          */
         void add(String name, Failure failure) {
             if (failures.put(name, failure) == null) {

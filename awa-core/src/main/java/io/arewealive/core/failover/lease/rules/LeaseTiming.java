@@ -49,9 +49,9 @@ public record LeaseTiming(Duration lease, Duration configured) {
     }
 
     /**
-     * Returns how long a candidate waits before it claims a vacant leadership. The delay grows faster after the first
-     * few candidates. If none of them has succeeded, the log is probably slow, and claims from a hundred nodes would
-     * slow it further.
+     * Returns how long a candidate waits before it claims a vacant leadership. The first few candidates follow each
+     * other quickly, and later candidates are spaced further apart. If none of the first candidates has succeeded, the
+     * log is probably slow, and claims from a hundred nodes would slow it further.
      *
      * @param position the number of candidates ahead of this candidate
      */
