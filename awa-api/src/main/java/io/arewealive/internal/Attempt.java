@@ -10,9 +10,9 @@ import java.util.Optional;
  *
  * @param number the attempt number, starting at 1
  * @param retries how many of the job's retries are used up
- * @param repeatAt when the next attempt is due; empty if none follows. While this attempt is running, the value is the
- *     time of the rerun in case the attempt's node is lost. It is recorded in advance, so that any node can start that
- *     rerun
+ * @param repeatAt when the next attempt is due; empty if none follows. While this attempt is running, the next attempt
+ *     is the rerun that starts if this attempt's node is lost. Its time is recorded in advance, so that any node can
+ *     start the rerun
  */
 public record Attempt(int number, int retries, Optional<Instant> repeatAt) {
     /** The first attempt, before it begins. */

@@ -119,8 +119,9 @@ public final class AlertController {
             ofCluster.cannotTell();
             ofNode.cannotStore(now);
         } else if (!WriteFailures.isDelayed(status)) {
-            // Skip the update of the alerts while writes are delayed. During such a delay, the status omits the
-            // problems of jobs, packages and other exclusive work, although these problems may still exist.
+            // Update the alerts only while writes are not delayed. During a delay, the status omits the problems of
+            // jobs, packages and other exclusive work. Those problems would then look resolved, although they may still
+            // exist.
             storeOwnReports(records.get(), status, now);
             track(records.get(), status, now);
         }

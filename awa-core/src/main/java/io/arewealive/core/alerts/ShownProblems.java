@@ -36,8 +36,8 @@ public final class ShownProblems {
                     .filter(each -> shown.add(identity(each)))
                     .forEach(problems::add);
         }
-        // Mute the problems that are consequences of other problems, but only while there is a quorum. Without a
-        // quorum, the problems that would be muted explain why the quorum was lost.
+        // Mute the problems that are consequences of other problems. Mute nothing without a quorum, because the same
+        // problems then explain why the quorum was lost.
         if (observed.quorum()) {
             muteConsequences(problems);
         }

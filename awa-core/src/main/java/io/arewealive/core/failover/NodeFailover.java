@@ -69,9 +69,9 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(1_500);
 
     /**
-     * The timeout that {@link #close} uses instead of {@link #STOP_TIMEOUT} if two conditions hold: the node has no
-     * quorum, and {@link #finishWork} has taken longer than {@code STOP_TIMEOUT}. This timeout is short because the
-     * node then needs the rest of the shutdown time to leave the cluster.
+     * Replaces {@link #STOP_TIMEOUT} in {@link #close} when the shutdown is running late. That is the case if the node
+     * has no quorum, and {@link #finishWork} has already taken longer than {@code STOP_TIMEOUT}. The timeout is short
+     * because the node needs the rest of the shutdown time to leave the cluster.
      */
     private static final Duration LATE_STOP_TIMEOUT = Duration.ofMillis(250);
 

@@ -5,9 +5,11 @@ import io.arewealive.status.ProblemCode;
 import java.time.Duration;
 
 /**
- * Delays a "no quorum" alert if the receiver was unreachable and has just become reachable again. An unreachable
- * receiver suggests that only this node had a network outage. In that case, the cluster never lost its quorum, and this
- * node is about to rejoin. The alert is dropped if this node rejoins during the delay. Thread-safe.
+ * Delays a "no quorum" alert that is probably a false alarm. Thread-safe.
+ *
+ * <p>The delay applies if the receiver was unreachable at first, and has just become reachable again. This suggests
+ * that only this node had a network outage, and that the outage is over. In that case, the cluster never lost its
+ * quorum, and this node is about to rejoin. The alert is dropped if this node rejoins during the delay.
  */
 final class ReconnectDelay implements ReceiverChannel {
 

@@ -134,8 +134,9 @@ public final class AlertEvents {
     }
 
     /**
-     * Returns a local, unnumbered event for an alert that has no cluster event to deliver. That is the case for
-     * {@link DirectAlerts}, which a node sends when it cannot store alerts, and for an alert that is being resent.
+     * Returns a local, unnumbered event for an alert. The event is used in two cases in which no cluster event can be
+     * delivered: for {@link DirectAlerts}, which a node sends when it cannot store alerts, and for an alert that is
+     * being resent.
      */
     public static Event unnumbered(Alert alert) {
         ClusterEventDraft draft = general(alert, Optional.empty());

@@ -124,8 +124,9 @@ public final class AlertTracker {
     }
 
     /**
-     * Returns true if the report's alert has a hold time, and this node has resumed observing too recently to raise the
-     * alert. A node that has just regained the quorum still sees problems that are about to disappear.
+     * Returns true if the alert must not be raised yet, because this node has only just resumed observing the cluster.
+     * A node that has just regained the quorum still sees problems that are about to disappear. Alerts without a hold
+     * time are never held back.
      */
     private boolean isTooEarlyToJudge(Report report, ObservedProblems now) {
         boolean hasHold = AlertPolicy.of(report.problem().code()).hold() != AlertPolicy.Hold.NONE;

@@ -84,8 +84,8 @@ public final class DirectAlerts {
      * @param sendersBefore the online nodes that have that receiver and rank before this node
      */
     public DirectDelivery.Input inputFor(List<NodeId> sendersBefore, boolean hasQuorum) {
-        // Leave the sending to a higher-ranked node only if that node also observed the problem behind the latest
-        // alert. A node that joined later does not know about the alert.
+        // This node sends the alerts, unless a higher-ranked node also observed the problem behind the latest alert. A
+        // higher-ranked node that joined later does not count, because it does not know about the alert.
         boolean isFirst = sendersBefore.stream().noneMatch(observers::contains);
         return new DirectDelivery.Input(
                 log, isFirst, hasQuorum ? new HashSet<>(lastEvents.keySet()) : Set.of(), new HashSet<>(falseAlarms));
@@ -169,8 +169,8 @@ public final class DirectAlerts {
     }
 
     /**
-     * Raises the severity of a {@code WRITES_STALLED} problem to critical, even if writes are only delayed. This keeps
-     * a quorum-loss alert open if the quorum returns but no write completes.
+     * Treats delayed writes like stalled writes, by raising the severity of a {@code WRITES_STALLED} problem to
+     * critical. A quorum-loss alert thus stays open if the quorum returns but no write completes.
      */
     private static Problem delayAsStall(Problem problem) {
         return problem.code() == ProblemCode.WRITES_STALLED

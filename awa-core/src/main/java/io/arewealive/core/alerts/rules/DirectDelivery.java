@@ -50,9 +50,11 @@ public final class DirectDelivery {
     }
 
     /**
-     * Updates the backlog from the current direct alerts. If this node is the highest-ranked sender at any time during
-     * an outage, this node sends all remaining messages for the outage, even if its rank changes. This ensures that
-     * every alert is followed by its recovery message.
+     * Updates the backlog from the current direct alerts.
+     *
+     * <p>This node becomes the sender for an outage as soon as it ranks first while a message is pending. It then stays
+     * the sender until the last message of that outage, even if it no longer ranks first. This ensures that every alert
+     * is followed by its recovery message.
      */
     void follow(Input input) {
         AlertLog log = input.log();

@@ -30,8 +30,9 @@ public record EventCorrelator(List<Event> events) {
      * Returns true if the latest event about the problem's subject reports a failure that is at least as severe as the
      * problem. Alert events are ignored.
      *
-     * <p>The result stays true while maintenance mutes the alert. When the maintenance is over, the failure is
-     * therefore already confirmed, and the alert is raised without the extra delay for unconfirmed failures.
+     * <p>The age of the event does not matter. For example, a failure occurs during maintenance, which mutes its alert.
+     * When the maintenance is over, the event still confirms the failure. The alert is therefore raised without the
+     * extra delay for unconfirmed failures.
      */
     public boolean hasUnresolvedFailure(Report report) {
         return eventsAbout(report).stream()
@@ -78,9 +79,10 @@ public record EventCorrelator(List<Event> events) {
     }
 
     /**
-     * Returns the event, other than an alert event, that has already reported the recovery of the alert's subject. The
-     * result is empty if the failure was reported only by a generic alert event, because the recovery must then be
-     * reported by a generic alert event too.
+     * Returns the event that has already reported the recovery of the alert's subject. Alert events do not count.
+     *
+     * <p>A recovery must be reported in the same way as its failure. The result is therefore empty if only a generic
+     * alert event has reported the failure.
      */
     private Optional<Event> recoveryEvent(Alert alert) {
         boolean isRaisedSpecifically = false;

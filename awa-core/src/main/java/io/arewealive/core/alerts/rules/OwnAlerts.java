@@ -20,9 +20,8 @@ public final class OwnAlerts {
     private final AlertTracker tracker = new AlertTracker(AlertPolicy::isOfNode, MAX_OPEN, WARM_UP);
 
     /**
-     * The problems that should have raised an alert immediately, because they have no hold time, but occurred while
-     * this node could not write. These problems are stored later, even if they are resolved before the node has a
-     * quorum again.
+     * The problems without a hold time that occurred while this node could not write. Such a problem should have raised
+     * an alert immediately. It is therefore stored later, even if it is resolved before the node has a quorum again.
      */
     private final Map<AlertKey, Problem> unstored = new LinkedHashMap<>();
 

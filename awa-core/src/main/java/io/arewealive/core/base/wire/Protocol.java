@@ -42,8 +42,10 @@ public final class Protocol {
 
     /**
      * From this version on, the expiry time of a lock is stored in a second key, which is bound to the lock's lease.
-     * The expiry time is written only if all nodes support this version. A lock holder on an earlier version would
-     * misjudge the revision of an extended lock that has the second key.
+     *
+     * <p>The expiry time is written only if all nodes support this version. When an earlier version extends a lock, it
+     * revokes the old lease, which deletes the second key. The holder would then mistake the revision of that deletion
+     * for the revision of the lock.
      */
     public static final int LOCK_ENDS = 9;
 
@@ -77,7 +79,7 @@ public final class Protocol {
      */
     public static final int ALERTS = 16;
 
-    /** From this version on, stalls of a node in quick succession count only once toward flapping. */
+    /** From this version on, flap detection counts a quick series of stalls of one node as a single stall. */
     public static final int STALL_BURSTS = 17;
 
     /**

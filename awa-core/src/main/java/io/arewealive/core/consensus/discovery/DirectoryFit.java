@@ -3,8 +3,8 @@ package io.arewealive.core.consensus.discovery;
 import java.util.Optional;
 
 /**
- * Whether a data directory may be used with a discovery table of the same cluster. A directory may fill an empty table,
- * but it may replace a stored log only if that log has no writes that the directory lacks.
+ * Whether a data directory may be used with a discovery table of the same cluster. A directory may always fill an empty
+ * table. It may replace the log in the table only if the directory contains all writes of that log.
  */
 public enum DirectoryFit {
     /** The directory and the table have the same history, as far as that can be determined. */

@@ -93,11 +93,11 @@ public record InstanceEntry(
     }
 
     /**
-     * Returns the row change that clears the quorum flag in the row of a stopping permanent node. Returns empty unless
-     * the node was the last leader and other instances are registered.
+     * Returns the row change that clears the quorum flag in the row of a stopping permanent node. The change is needed
+     * only if the node was the last leader and other instances are registered. Otherwise the result is empty.
      *
      * <p>The row of a permanent node stays in the table after a shutdown. If the row still reported a quorum, an
-     * instance that cannot reach the node would assume that the node has only paused.
+     * instance that cannot reach the node would assume that the node has only paused, and would delay its takeover.
      */
     public static Optional<RowChange> resignation(List<DiscoveryRow> rows, NodeId node) {
         boolean wasLeader = DiscoveryRow.find(rows, LogCodec.HEAD)

@@ -23,9 +23,10 @@ import java.util.zip.CRC32C;
 /**
  * Encodes the head and the blocks of the log in the database, as Base64 of the binary form and its CRC-32C.
  *
- * <p>A compressed head puts its most frequently changed fields last, and its text is then reversed so that they come
- * first. The reason is that PostgreSQL omits the unchanged end of a row from its WAL, but not an unchanged beginning
- * that follows the changed revision.
+ * <p>The text of a compressed head is reversed, so that PostgreSQL writes less to its WAL. PostgreSQL omits the
+ * unchanged end of an updated row from the WAL. It cannot omit an unchanged beginning of the text, because the text
+ * follows the revision, which changes with every write. The binary form has its most frequently changed fields last, so
+ * the reversal moves them to the beginning of the text and leaves the end unchanged.
  */
 public final class LogCodec {
     /** The key of the head row. */
@@ -105,8 +106,8 @@ public final class LogCodec {
 
     /**
      * Returns the block number below which blocks may be deleted. The result is lower than requested if the stored head
-     * still needs older blocks. That happens when a database restore or failover has undone the write that replaced
-     * those blocks.
+     * still needs older blocks. For example, a snapshot has replaced these blocks, but a database restore or failover
+     * has since brought back the previous head.
      */
     public static long discardLimit(List<DiscoveryRow> rows, long requested) {
         return DiscoveryRow.find(rows, HEAD)

@@ -146,8 +146,8 @@ public final class FailureDetector {
     }
 
     /**
-     * Sets the state of a node as other nodes have observed it. The node's silence starts to count only after one more
-     * {@code suspect} interval.
+     * Sets the state of a node as other nodes have observed it. The node gets a grace period of one {@code suspect}
+     * interval before its silence starts to count.
      */
     public Transition adopt(NodeId id, NodeState state, String reason, Now now) {
         Peer before = peer(id).orElseThrow();
@@ -229,8 +229,8 @@ public final class FailureDetector {
     }
 
     /**
-     * Marks a node as offline because its host has reported that no process listens at its port. The report counts only
-     * after the node's connection has closed.
+     * Marks a node as offline because its process has exited: the node's host has reported that no process listens at
+     * the node's port. Does nothing unless the connection to the node has already closed.
      */
     public Optional<Transition> ended(NodeId id, Now now) {
         return peer(id).filter(peer -> peer.isExpected() && peer.isClosed())
@@ -347,9 +347,11 @@ public final class FailureDetector {
     }
 
     /**
-     * Returns true if a message is a late arrival from before the peer's restart. That is assumed if the message has an
-     * earlier incarnation than the peer's latest one, and the latest incarnation was heard recently. If the latest
-     * incarnation has gone silent, the message is not late: the peer now runs on an older copy of its data directory.
+     * Returns true if a message is a late arrival from before the peer's restart. Two conditions must hold: the message
+     * has an earlier incarnation than the peer's latest one, and the latest incarnation was heard recently.
+     *
+     * <p>If the latest incarnation has gone silent, an earlier incarnation has a different meaning: the peer was
+     * restarted on an older copy of its data directory.
      */
     private static boolean isOvertaken(Peer peer, long incarnation, Now now) {
         return incarnation < peer.incarnation() && now.nanos() - peer.lastHeartbeatNanos() < OVERTAKEN_NANOS;

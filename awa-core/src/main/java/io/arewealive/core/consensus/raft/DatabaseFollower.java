@@ -149,10 +149,9 @@ final class DatabaseFollower {
                 .map(draft -> new Attempt(
                         draft.toWrite(replica.term()), currentRound, replica.log.lastIndex(), replica.now)));
         if (attempt.isEmpty() && isSilent && onlyChecks) {
-            // Only check that the head is unchanged, without writing. The check carries the last confirmed heartbeat
-            // round instead of the current one, so that it cannot confirm a lease renewal. This is required because a
-            // check leaves the head unchanged, and the next leader concludes from an unchanged head that no lease was
-            // renewed.
+            // Only check that the head is unchanged, without writing. A check must not confirm a lease renewal, because
+            // the next leader concludes from an unchanged head that no lease was renewed. The check therefore carries
+            // the last confirmed heartbeat round instead of the current round.
             attempt = Optional.of(new Attempt(LogWrite.checkOf(head), round, matched, replica.now));
         }
         attempt.map(Attempt::write).ifPresent(database::write);

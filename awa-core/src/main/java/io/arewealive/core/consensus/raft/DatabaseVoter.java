@@ -14,9 +14,10 @@ import java.util.Optional;
  * <ul>
  *   <li>A write with a known result sets {@code CURRENT}.
  *   <li>A write with an unknown result sets {@code UNWRITABLE}, or {@code DOWN} if reads fail too.
- *   <li>A read normally sets {@code CURRENT} or {@code DOWN}.
- *   <li>On the leader or during a write, a read can only set {@code DOUBTED}, or switch between {@code UNWRITABLE} and
- *       {@code DOWN}.
+ *   <li>A read normally sets {@code CURRENT} if it succeeds, and {@code DOWN} if it fails.
+ *   <li>On the leader or during a write, a read never restores {@code CURRENT}. If writes are failing, the read
+ *       switches between {@code UNWRITABLE} and {@code DOWN}. Otherwise a failed read sets {@code UNREADABLE}, and a
+ *       read that returns a different head sets {@code DOUBTED}.
  * </ul>
  */
 final class DatabaseVoter {
@@ -27,8 +28,9 @@ final class DatabaseVoter {
         /** The database answers, and nothing contradicts the known head. */
         CURRENT,
         /**
-         * A read has returned a different head. The read may be older than the last write, so only the next write can
-         * tell whether the head has changed.
+         * A read has returned a different head than the known head, or has succeeded after a failed read. The result of
+         * a read may date from before the last write. Only the next write can therefore tell whether the head has
+         * changed.
          */
         DOUBTED,
         /** A read has failed. */
@@ -88,8 +90,9 @@ final class DatabaseVoter {
     }
 
     /**
-     * Returns true if both writes and reads fail. In this state, reads are retried but writes are not. That lets the
-     * connection become idle, and a connection pool validates a connection only after it has been idle.
+     * Returns true if both writes and reads fail. In this state, reads are retried but writes are not, so that the
+     * connection becomes idle between the reads. A connection pool detects a broken connection by validating it, and
+     * validates a connection only after it has been idle.
      */
     boolean isDown() {
         return contact == Contact.DOWN;
@@ -180,8 +183,10 @@ final class DatabaseVoter {
 
     /**
      * Returns true if this node may take over the database's vote from the latest leader. This node must have followed
-     * that leader within the last election timeout, and this node's log must be up to date enough. With these
-     * conditions, a partition causes at most one leader change.
+     * that leader within the last election timeout, and this node's log must be up to date enough.
+     *
+     * <p>A partition thus causes at most one leader change. The nodes on the other side have never followed the new
+     * leader, so they cannot take the vote back.
      */
     boolean maySucceed() {
         return term() <= followedTerm && replica.now - followedAt < replica.timingNanos.electionMax() && acceptsLog();
@@ -237,8 +242,8 @@ final class DatabaseVoter {
     }
 
     /**
-     * Returns true if the database shows that the given leader has continued a log that lacks entries committed on this
-     * node.
+     * Returns true if the given leader owns the log in the database, and that log conflicts with entries that are
+     * committed on this node. The leader has then continued a log that lacks those entries.
      */
     boolean showsConflict(Optional<NodeId> leader) {
         return leader.isPresent()

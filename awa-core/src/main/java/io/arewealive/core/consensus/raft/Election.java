@@ -300,9 +300,11 @@ final class Election {
     }
 
     /**
-     * Becomes a candidate again if late votes complete a quorum for the current term. This is safe because the
-     * pre-votes since then promised nothing. It is skipped with a database in the quorum, because the database may have
-     * been asked to vote in a later term.
+     * Becomes a candidate again if late votes complete a quorum for the current term. This node has gone back to
+     * pre-voting since that campaign. Resuming the campaign is safe, because a pre-vote promises nothing.
+     *
+     * <p>The campaign is not resumed if the database is in the quorum, because the database may have been asked to vote
+     * in a later term.
      */
     private void resumeCampaign() {
         if (!replica.membership().usesDatabase() && replica.deciders().hasQuorum(earlierVotes::contains)) {
@@ -343,9 +345,11 @@ final class Election {
     /**
      * Returns true if this node must get the given voter's support before it uses the database's vote.
      *
-     * <p>The database may have lost commits without anyone noticing, and the voter may still have them. A voter with a
-     * longer log must therefore get the chance to become the leader first. This node waits for the voter for at most an
-     * election timeout, or indefinitely if the database is known to have lost data.
+     * <p>The database may have lost committed entries without anyone noticing, and the voter may still have them. If
+     * the voter has a longer log, it withholds its support, and so gets the chance to become the leader first.
+     *
+     * <p>This node normally waits for the voter for at most an election timeout. If the database is known to have lost
+     * data, this node waits indefinitely.
      */
     private boolean mayKnowMore(NodeId voter) {
         boolean mayAnswer =

@@ -166,8 +166,8 @@ final class EntryLog {
      * Removes the entries that a durable snapshot of this node contains. The last {@code keep} entries before the
      * snapshot remain for nodes that lag slightly, up to {@link #MAX_RETAINED_BYTES}.
      *
-     * @param neededAfter the entries after this index also remain, because the database still needs them. Ignored if
-     *     this index is lower than the index of the previous snapshot
+     * @param neededAfter the index after which the database still needs the entries, so that they remain too. If the
+     *     index is lower than the index of the previous snapshot, no entries are kept for the database
      */
     void compact(SnapshotMeta meta, long keep, long neededAfter) {
         long limit = neededAfter >= snapshot.index() ? neededAfter : Long.MAX_VALUE;

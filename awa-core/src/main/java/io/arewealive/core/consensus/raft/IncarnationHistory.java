@@ -39,8 +39,8 @@ public record IncarnationHistory(List<Long> numbers) {
     }
 
     /**
-     * Returns true if this history should contain the given incarnation, but does not. The caller passes an incarnation
-     * that the node is known to have had. An incarnation that is older than the whole history is no contradiction.
+     * Returns true if this history lacks an incarnation that the node is known to have had. Returns false for an
+     * incarnation that is older than the whole history, because the history keeps only the latest startups.
      */
     public boolean contradicts(long incarnation) {
         long count = Incarnation.count(incarnation);

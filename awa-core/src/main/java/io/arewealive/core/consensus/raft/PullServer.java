@@ -145,12 +145,12 @@ final class PullServer {
     }
 
     /**
-     * Returns how long an idle pull must have waited to be answered in this step. On an observer, the result is 0 if
-     * the observer has just learned of a newer contact with the leader than the contact it last reported.
+     * Returns how long an idle pull must have waited to be answered in this step. An observer passes on news of the
+     * leader at once: the result is 0 if the observer has just learned of a new contact with the leader.
      *
-     * <p>A contact counts as newer only if it is at least one heartbeat interval later. This minimum is needed because
-     * transit time makes the same contact appear slightly later with each hop. Observers that pull from each other
-     * would otherwise keep mistaking the same contact for a new one.
+     * <p>A contact counts as new only if it is at least one heartbeat interval later than the last contact that the
+     * observer has passed on. This minimum is needed because transit time makes the same contact appear slightly later
+     * with each hop. Observers that pull from each other would otherwise keep mistaking the same contact for a new one.
      */
     private long idleWait(long leaderAge) {
         if (replica.role != RaftRole.OBSERVER) {

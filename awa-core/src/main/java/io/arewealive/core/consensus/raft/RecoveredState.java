@@ -25,9 +25,10 @@ public record RecoveredState(
 
     /**
      * Returns the metadata of the snapshot with which a new epoch begins. This node is the only voter of the new epoch,
-     * and the new log contains no entries of the previous epoch. Returning nodes start from this snapshot too, so no
-     * node ever uses the voters of the previous epoch. That matters because a returning node has forgotten the votes
-     * that it cast in the previous epoch.
+     * and the new log contains no entries of the previous epoch.
+     *
+     * <p>Returning nodes start from this snapshot too, so the previous epoch's set of voters never takes effect again.
+     * That set would be unsafe, because a returning node has forgotten the votes that it cast in the previous epoch.
      */
     public SnapshotMeta forNewEpoch(NodeId self) {
         long last = entries.isEmpty()

@@ -259,8 +259,9 @@ final class Replica {
     /** Adopts a more up-to-date log from the database, unless that log conflicts with committed entries. */
     void adopt(StoredLog stored, RecoveredState loaded) {
         long lastTerm = stored.lastTerm();
-        // If the current term is later than the adopted log's last term, move on to the next term. The leader of the
-        // current term may be counting on entries that are about to be truncated.
+        // Enter the last term of the adopted log. If this node is already in a later term, move on to the next term
+        // instead, and so stop following the current leader. That leader may assume that this node still has entries
+        // that the adoption is about to remove.
         enterTerm(term() > lastTerm ? term() + 1 : lastTerm);
         SnapshotMeta base = loaded.snapshot();
         if (base.index() > commit) {
@@ -307,7 +308,8 @@ final class Replica {
     }
 
     /**
-     * Replaces the log up to the index of a received snapshot, and later entries if they are not consistent with it.
+     * Installs a received snapshot, which replaces the log up to the snapshot's index. Later entries are kept only if
+     * they are consistent with the snapshot.
      */
     void install(SnapshotMeta meta, Bytes data) {
         remoteUpdateReceived();

@@ -378,8 +378,9 @@ public final class ClusterState {
          * way the oldest version does.
          */
         boolean isSupportedByAll(int version) {
-            // An online node without a recorded version counts as running Protocol.FIRST, because that version is never
-            // recorded.
+            // A node without a recorded version counts as running Protocol.FIRST, because that version is never
+            // recorded. Such a node is ignored if it has no failure decision yet. Once all recorded versions are at
+            // least UNKNOWN_VERSIONS, such a node is also ignored while it is not online.
             boolean ignoresAbsent =
                     !protocols.isEmpty() && Collections.min(protocols.values()) >= Protocol.UNKNOWN_VERSIONS;
             return table.view().nodes().stream()

@@ -25,8 +25,8 @@ final class FalseAlarms {
     /**
      * A short period in which a node was unreachable.
      *
-     * @param followsReturn whether the outage began soon after another node had returned. This rules out a partition,
-     *     whose outages all begin before the first node returns
+     * @param followsReturn whether the outage began soon after another node had returned. Such an outage cannot be part
+     *     of the same partition, because in a partition all nodes become unreachable before any of them returns
      */
     private record Outage(NodeId node, long endMillis, boolean followsReturn) {}
 

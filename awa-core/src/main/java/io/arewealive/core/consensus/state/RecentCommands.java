@@ -50,13 +50,18 @@ public final class RecentCommands {
     }
 
     /**
-     * Returns the stored outcome of an earlier attempt of this command. If no outcome is stored, returns an unknown
-     * outcome if an earlier attempt may have been applied, and empty if certainly none was.
+     * Returns the outcome of an earlier attempt of this command. The result is one of the following:
      *
-     * <p>An attempt is applied only at an index after {@link Envelope#since}. If an earlier attempt was applied and its
-     * outcome was discarded, its index is at most the index of the last discarded outcome. {@code since} is then lower
-     * than that index, which is how this method detects the case. This holds for any value of {@code since}, even if
-     * the id was created in another cluster.
+     * <ul>
+     *   <li>The stored outcome, if there is one.
+     *   <li>An unknown outcome, if an earlier attempt may have been applied. The outcome is also unknown if
+     *       {@link Envelope#since} is not below {@code index}, as for an id from another cluster.
+     *   <li>Empty, if certainly no earlier attempt was applied.
+     * </ul>
+     *
+     * <p>A discarded outcome is detected as follows. An attempt is applied only at an index after {@code since}. The
+     * outcome of an attempt can therefore have been discarded only if {@code since} is lower than the index of the last
+     * discarded outcome. This holds for any value of {@code since}, even if the id was created in another cluster.
      *
      * @param index the index of this attempt in the log
      */

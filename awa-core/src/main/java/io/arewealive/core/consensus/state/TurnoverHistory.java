@@ -154,7 +154,8 @@ public final class TurnoverHistory {
     }
 
     /**
-     * Returns true if this absence has already been recorded as a loss, because the node's row was deleted during it.
+     * Returns true if this absence has already been recorded as a loss. That happens when the node's row is deleted
+     * while the node is absent.
      */
     private boolean isListed(String id, Absence absence) {
         return turnovers.stream().anyMatch(each -> isLoss(each, id, absence));

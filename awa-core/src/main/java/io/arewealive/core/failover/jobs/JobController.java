@@ -147,8 +147,13 @@ public final class JobController {
      * the job need not wait. If this node has the job, the records must list at least one node for the job. If this
      * node does not have the job, the job record must not list this node.
      *
-     * <p>Also returns true in three other cases: this node is closing, the job's records are unreadable, or a run holds
-     * a lease and the records list a node for the job.
+     * <p>Also returns true in three other cases:
+     *
+     * <ul>
+     *   <li>This node is closing.
+     *   <li>The job's records are unreadable.
+     *   <li>A run of the job holds a lease, and the records list at least one node for the job.
+     * </ul>
      */
     public boolean isRecorded(String name, RecordSnapshot records, ClusterStatus status) {
         JobSnapshot snapshot = JobEntries.snapshot(records, status, status.quorum());

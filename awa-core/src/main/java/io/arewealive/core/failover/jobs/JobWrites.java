@@ -17,9 +17,9 @@ import java.util.function.ObjLongConsumer;
  * Submits the writes of jobs, and batches the claims and completions of runs into shared commands. Batching is possible
  * because the rules read the result of each write from the records.
  *
- * <p>While one batch is pending, further writes wait briefly to form the next batch. A batch also waits for the
- * completion of runs that have just started. Otherwise short runs would split into two groups that wait for each
- * other's commands.
+ * <p>While one batch is pending, further writes wait briefly to form the next batch. A batch also waits briefly for
+ * runs that have just started, so that it can include their completions. Without this wait, short runs would split into
+ * two groups whose batches alternate, and each group would wait for the other group's batch.
  *
  * <p>Reads no clock. Not thread-safe.
  */

@@ -11,7 +11,8 @@ import java.util.Optional;
  * were due up to the stored time are skipped. The lost nodes may already have started these runs, and the run records
  * that would show this may be gone.
  *
- * <p>If all nodes had stopped cleanly, the stored time is the time of the last stop, not the time of the recovery.
+ * <p>If all nodes had stopped cleanly, the stored time is the time of the last stop, not the time of the recovery. No
+ * node can have started a run after that stop, so jobs may catch up on the runs that were due since.
  */
 public final class LastRecovery {
     private static final RecordType<Instant> RECORD =

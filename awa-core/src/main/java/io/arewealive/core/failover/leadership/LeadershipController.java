@@ -278,8 +278,8 @@ public final class LeadershipController {
      * They wait until the other process proves that the work has stopped, or until the time allowed for stopping has
      * elapsed.
      *
-     * <p>A lease that this node acquired before this call does not include that delay. This node therefore first
-     * releases such a lease, without notifying the listener.
+     * <p>This node may already hold the leadership, under a lease that does not include that delay. In that case, it
+     * first releases the lease. The new listener is not notified of the release.
      */
     void guard(
             Participation part, LeadershipListener listener, Supplier<String> proof, Duration stop, Duration allowed) {
@@ -352,9 +352,9 @@ public final class LeadershipController {
     }
 
     /**
-     * Extends the stop timeout for the tasks of a closed {@link Participation}. The extension is deferred until after
-     * the next evaluation of the rules. Only a stop in progress can be extended, and that evaluation may be the one
-     * that begins the stop.
+     * Extends the stop timeout for the tasks of a closed {@link Participation}. Only a stop in progress can be
+     * extended, and the stop may not begin until the rules are next evaluated. The extension is therefore deferred
+     * until after that evaluation.
      */
     void extendStop(String name, Duration time) {
         submit(() -> afterDecisions.add(() -> leaderships.extendStop(name, time)));

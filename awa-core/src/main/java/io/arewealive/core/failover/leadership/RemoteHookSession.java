@@ -42,8 +42,8 @@ final class RemoteHookSession implements StoppableListener {
      *
      * @param node the name of the node that the driver polls
      * @param stop how long the driver may take to stop
-     * @param seal the exit proof digest in the holder record of a lease that allows for the driver's stop time. The
-     *     driver is started only under a lease with this digest
+     * @param seal the exit proof digest that marks a lease as allowing for the driver's stop time. The driver is
+     *     started only if the holder record contains this digest
      */
     RemoteHookSession(DriverStatus how, String node, Duration stop, String seal, LongSupplier nanos) {
         this.name = how.name();

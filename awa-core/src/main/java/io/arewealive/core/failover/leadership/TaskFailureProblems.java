@@ -57,10 +57,11 @@ final class TaskFailureProblems {
         for (Candidate each : candidates) {
             NodeStatus node = online.get(each.node());
             if (node != null && !each.shownFailure().isEmpty()) {
-                // A failure persists in two cases. First, it has not settled yet. It settles once the task has had time
-                // to fail again and has not done so. Second, the task has failed on this candidate but not on another
-                // candidate. Elections then skip this candidate, so the candidate cannot show that it has been
-                // repaired.
+                // A failure persists in two cases:
+                // - It has not settled yet. A failure settles once the task has had time to fail again and has not done
+                //   so.
+                // - The task has failed on this candidate, but not on another candidate. Elections then skip this
+                //   candidate, so it gets no chance to show that it has been repaired.
                 boolean persists = !each.isFailureSettled() || (each.hasFailed() && worksElsewhere);
                 boolean isMuted = mutes.nodes().contains(node.name());
                 String subject = each.group().isEmpty() ? "leadership " + leadership : "group " + each.group();

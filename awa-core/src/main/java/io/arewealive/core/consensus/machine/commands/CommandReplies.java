@@ -75,9 +75,9 @@ final class CommandReplies {
             return adopted.map(id -> joined(Message.JoinResult.ADOPT, id.toString()))
                     .orElseGet(() -> joined(Message.JoinResult.IN, ""));
         }
-        // Tell the joining node to retry after any outcome other than a refusal. This includes the case that the
-        // cluster no longer stores the outcome of the join command. That case occurs when this member lags far behind,
-        // and is not the fault of the joining node.
+        // Tell the joining node to retry unless its join command was refused. The node must also retry if the cluster
+        // has already discarded the command's outcome. An outcome is lost in this way when this member lags far behind,
+        // which is not the fault of the joining node.
         return outcome instanceof Outcome.Refused
                 ? joined(Message.JoinResult.REFUSED, outcome.message())
                 : joined(

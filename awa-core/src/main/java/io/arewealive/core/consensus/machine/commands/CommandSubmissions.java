@@ -353,7 +353,8 @@ public final class CommandSubmissions implements MachinePart {
      */
     private void applyOrAwaitCopy(PendingCommand p, Outcome outcome, long index) {
         if (p.leaderReply.filter(done -> awaitingCopy.get(done.index()) == p).isPresent()) {
-            // Ignore the duplicate entry of a command that was sent twice and is already waiting for its second copy.
+            // Ignore this entry, because it is a duplicate: the command was sent twice. The reply is already waiting
+            // until the command's earlier entry is on a second disk.
             return;
         }
         if (outcome.isDone() && durableCopies.isAwaited(index) && hasClient(p)) {

@@ -54,8 +54,9 @@ public final class DiscoveryState {
     }
 
     /**
-     * Records a lower bound on the silence timeout in this node's row of the discovery table. If a write to the row is
-     * pending, the bound must hold for both the old and the new value.
+     * Records the silence timeout that this node's row in the discovery table is certain to have at least. While a
+     * write to the row is pending, the row may hold the old or the new timeout. The given value must then not exceed
+     * the shorter of the two.
      */
     public void timeoutPublished(Duration timeout) {
         publishedTimeout = Optional.of(timeout);
@@ -66,8 +67,8 @@ public final class DiscoveryState {
     }
 
     /**
-     * Returns true if this node's row states at least this timeout, so that no node considers it gone sooner. Always
-     * true without a discovery table.
+     * Returns true if the silence timeout in this node's row is at least the given timeout. No node then considers this
+     * node gone after a shorter silence. Always true without a discovery table.
      */
     public boolean hasPublished(Duration timeout) {
         return publishedTimeout.orElse(timeout).compareTo(timeout) >= 0;

@@ -300,11 +300,15 @@ public final class MachineContext {
     }
 
     /**
-     * Returns true if this node has not heard from a peer yet, but the peer is probably running. A peer is probably
-     * running if it is in the network view, or if it is online according to the log.
+     * Returns true if this node has not heard from a peer yet, but the peer is probably running. Either of the
+     * following is sufficient:
      *
-     * <p>If the view contains other nodes, the log counts only for peers that have come online since this node started.
-     * Older states in the log are not trusted, because they are outdated after a restart of the whole cluster.
+     * <ul>
+     *   <li>The peer is in the network view.
+     *   <li>The log shows the peer as online. If the view contains any other node, the peer must also have come online
+     *       since this node started. An older state in the log is not trusted, because it is outdated after a restart
+     *       of the whole cluster.
+     * </ul>
      */
     public boolean isPresumedRunning(Peer peer) {
         if (peer.state() != NodeState.UNKNOWN) {

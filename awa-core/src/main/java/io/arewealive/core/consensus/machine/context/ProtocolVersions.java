@@ -28,9 +28,10 @@ public final class ProtocolVersions {
     }
 
     /**
-     * Returns true if a node is known to run a protocol version older than the given version. In the log,
-     * {@link Protocol#FIRST} also means "not recorded yet". That version therefore counts as known only if the node has
-     * reported it itself.
+     * Returns true if a node is known to run a protocol version older than the given version.
+     *
+     * <p>The log cannot tell a node that runs {@link Protocol#FIRST} from a node whose version is not recorded yet. A
+     * node is therefore known to run {@code FIRST} only if it has reported that version itself.
      */
     public boolean isKnownToLack(NodeId id, int version) {
         int known = of(id);

@@ -74,8 +74,9 @@ public final class Topology {
     }
 
     /**
-     * Returns true if, in a large cluster, this node's observations have matched the log for a while. Monitoring is
-     * then mutual: the neighbors that this node monitors also monitor this node.
+     * Returns true if monitoring in a large cluster is mutual: the neighbors that this node monitors also monitor this
+     * node. This is assumed once the node states that this node observes have matched the states in the log for a
+     * while.
      */
     public boolean hasSettledNeighbours() {
         return hasSettledNeighbours;

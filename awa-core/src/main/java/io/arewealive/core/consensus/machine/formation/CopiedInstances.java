@@ -72,9 +72,9 @@ final class CopiedInstances {
                 .factsOf(from)
                 .flatMap(facts -> facts.platform().quorum())
                 .isPresent()) {
-            // The sender reports that it has a database, so it needs a row in the discovery table, even if it was
-            // exempt from that check when it was admitted. If the sender has no row, ignore its messages. It then loses
-            // its vote like any silent node.
+            // The sender reports that it has a database, so it needs a row in the discovery table. Revoke any exemption
+            // that the sender got when it was admitted. If its row is missing, ignore its messages. The sender then
+            // loses its vote like any silent node.
             exempt.remove(from);
             return isMissing && view.isCurrent();
         }

@@ -284,8 +284,13 @@ public final class DatabaseDiscovery implements MachinePart {
     }
 
     /**
-     * Postpones a new epoch if a voter has just returned, or if this node's disk does not work. Once the voter is back
-     * or the disk has recovered, an election will probably succeed, and no new epoch is needed.
+     * Postpones a new epoch while an ordinary election may still succeed, which would make the new epoch unnecessary.
+     * There are two such cases:
+     *
+     * <ul>
+     *   <li>A voter has just returned, and can take part in the election.
+     *   <li>This node's disk does not work. The election will probably succeed once the disk has recovered.
+     * </ul>
      */
     private void awaitElection() {
         long running =
@@ -342,16 +347,16 @@ public final class DatabaseDiscovery implements MachinePart {
         } else {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
-        // Form the cluster if the table contains the cluster entry that this node tried to write. The write has then
-        // succeeded, even if its reply was lost.
+        // Check whether the table contains the cluster entry that this node tried to write. If so, the write has
+        // succeeded, even if its reply was lost, and this node forms the cluster.
         if (claimed.isPresent() && claimed.equals(view.cluster()) && !entries.isForeign()) {
             isForming = true;
             replication.pause();
             context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
             dropClaim();
         } else if (context.isSynced() && claimedLog.isPresent()) {
-            // Abandon the attempt to form the cluster, because the cluster works again. If the pending write of the
-            // cluster entry still reaches the database, the cluster is formed once more.
+            // Abandon the attempt to form the cluster, because the cluster works again. This node's write of the
+            // cluster entry may still reach the database later. In that case, the cluster has to be formed again.
             dropClaim();
         }
     }

@@ -27,8 +27,8 @@ final class DirectoryLineage {
     private enum State {
         UNCHECKED,
         /**
-         * The directory does not match the table. It is checked again after each read, because running instances may be
-         * about to refill a restored table.
+         * The directory does not match the table. The check is repeated after each read, because the mismatch may be
+         * temporary: the table may have been restored, and running instances may be about to fill it again.
          */
         FOREIGN,
         /**
@@ -70,9 +70,9 @@ final class DirectoryLineage {
     }
 
     /**
-     * Handles a result from the discovery table that does not allow checking the data directory. If the directory is
-     * still unchecked, this node now contacts its peers anyway, because the peers may need this node in order to work
-     * without the database.
+     * Called when the data directory cannot be checked, because the request to the discovery table has failed, or the
+     * table names another cluster or a rival epoch. A node that has been waiting for its first check now contacts its
+     * peers anyway. The peers may need this node in order to work without the database.
      */
     void skipCheck() {
         updateSilence();

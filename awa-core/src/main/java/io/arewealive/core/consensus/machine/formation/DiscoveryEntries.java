@@ -66,8 +66,13 @@ final class DiscoveryEntries {
     }
 
     /**
-     * Marks this node as a member of the current epoch once it has caught up, or if it was a member when its previous
-     * process exited.
+     * Marks this node as a member of the current epoch. The node must have a log, and one of the following must hold:
+     *
+     * <ul>
+     *   <li>The node has caught up.
+     *   <li>The node's row shows that its previous process was a member of this epoch.
+     *   <li>The node is permanent, or the table has no cluster entry. The node is then assumed to have been a member.
+     * </ul>
      */
     void updateMembership() {
         boolean wasMember = view.cluster().isEmpty()
@@ -176,8 +181,8 @@ final class DiscoveryEntries {
     ClusterEntry nextCluster() {
         UUID unique = BootstrapConsensus.newClusterId(random);
         long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.wallMillis()));
-        // Keep the recorded stop time only if every node that is gone has deleted its row. A node that did not stop
-        // cleanly may have worked after the recorded time.
+        // Keep the recorded stop time only if all previous nodes have deleted their rows, which shows a clean stop. If
+        // a node is gone but its row remains, that node may have worked after the recorded time.
         boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
         return view.cluster()
                 .map(stored -> new ClusterEntry(

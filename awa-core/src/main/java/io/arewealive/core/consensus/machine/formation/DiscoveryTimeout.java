@@ -3,9 +3,11 @@ package io.arewealive.core.consensus.machine.formation;
 import java.time.Duration;
 
 /**
- * The time after which a silent node counts as gone. It is derived from the lease duration. When the timeout is
- * shortened, the previous timeout still applies until it has elapsed once, because lease holders rely on their existing
- * leases until those leases expire.
+ * The time after which a silent node counts as gone. It is derived from the lease duration.
+ *
+ * <p>A shorter timeout takes effect with a delay, because lease holders rely on their existing leases until those
+ * leases expire. The delay equals the previous timeout. For example, after a change from 30 s to 6 s, the timeout stays
+ * at 30 s for another 30 s.
  */
 final class DiscoveryTimeout {
 

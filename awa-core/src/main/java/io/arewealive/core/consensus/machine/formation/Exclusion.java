@@ -84,8 +84,14 @@ final class Exclusion {
 
     /**
      * Returns true if another instance is active and this process has never received a message from it. An instance is
-     * active if its row reports a quorum, or if it owns the log in the database. An instance that this class already
-     * tracks stays active when it briefly loses its quorum, for example after a pause.
+     * active if any of the following holds:
+     *
+     * <ul>
+     *   <li>Its row reports a quorum.
+     *   <li>It owns the log in the database.
+     *   <li>This class already tracks it. An instance thus stays active when it briefly loses its quorum, for example
+     *       after a pause.
+     * </ul>
      */
     private boolean isActiveStranger(InstanceEntry entry) {
         NodeId node = entry.node();
@@ -133,9 +139,9 @@ final class Exclusion {
     }
 
     /**
-     * Returns true if an active instance that this node cannot reach has an alert receiver. This node then raises no
-     * alert about being unable to join, and leaves that alert to the cluster. Only the cluster can resolve the alert
-     * after this node has stopped.
+     * Returns true if the running cluster will raise the alert that this node cannot join. That is assumed if one of
+     * the unreachable active instances has an alert receiver. This node then raises no such alert itself, because it
+     * could not resolve its own alert after it has stopped.
      */
     private boolean isReportedByCluster() {
         return unreachable(WATCH_TIME).stream().anyMatch(InstanceEntry::hasReceivers);

@@ -63,8 +63,8 @@ public final class JoinStatus {
         }
         String reason = reason();
         if (!reason.equals(lastMessage)) {
-            // With a database, log the first line only as information, because a normal startup may have to wait for
-            // previous instances.
+            // If this node uses a database, log the first of these messages at level INFO instead of WARNING. Such a
+            // node may have to wait for previous instances even during a normal startup.
             boolean isExpected = usesDatabase() && !hasLogged;
             hasLogged = true;
             lastMessage = isExpected ? "" : reason;

@@ -21,9 +21,9 @@ import java.util.random.RandomGenerator;
  * Joins this node to a cluster. It asks the reachable nodes one at a time until one admits it: first the known cluster
  * members, then the other nodes, in random order. Called from the node's loop only.
  *
- * <p>A member that has answered is asked even if it never appears in this node's JGroups view, as happens when the view
- * coordinator hangs or is busy. That request is delayed briefly, because joining the view first lets JGroups reject a
- * second process with the same node id.
+ * <p>A member may answer without ever appearing in this node's JGroups view, for example if the view coordinator hangs
+ * or is busy. This node asks such a member too, but only after a short delay. The delay gives this node time to join
+ * the view first, which lets JGroups reject a second process with the same node id.
  */
 final class Joining {
 
@@ -74,8 +74,8 @@ final class Joining {
      * Records that a node belongs to a cluster, and sends the next join request to that member, unless another member
      * is already being asked.
      *
-     * <p>This node may be waiting for a reply from a node that has no cluster, for example at the first startup of a
-     * cluster. It stops waiting for that reply, because a node without a cluster cannot admit it.
+     * <p>If a node without a cluster is being asked, this node stops waiting for its reply, because such a node cannot
+     * admit anyone. This happens, for example, at the first startup of a cluster.
      */
     void memberReached(NodeId member) {
         if (!context.topology().view().contains(member)) {

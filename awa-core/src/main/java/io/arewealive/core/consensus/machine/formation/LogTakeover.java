@@ -165,8 +165,8 @@ final class LogTakeover {
                 && context.member().isCaughtUp()
                 && context.raft().membership().isVoter(context.self());
         if (isOpen || hasLostLeader || (isAbandoned && context.raft().lastIndex() > 0)) {
-            // Pass an abandoned log to Raft again even if the log is unchanged, because Raft ignores the log while it
-            // installs a snapshot.
+            // Allow an abandoned log to be passed to Raft again, even if it has not changed. Raft may have ignored the
+            // log the last time, because it was installing a snapshot.
             boolean mayRepeat = isAbandoned && !context.raft().database().hasLostData();
             own.filter(each -> canBeAdopted(each) && (mayRepeat || each.revision() != offeredRevision))
                     .ifPresent(each -> load(each, context.raft().commit(), this::offer));
@@ -183,8 +183,8 @@ final class LogTakeover {
      * Returns true if no leader uses the log in the database anymore. That is the case if the leader that owns the log
      * has not written for too long, has no row in the discovery table, or is this node itself.
      *
-     * <p>The leader's silence counts only from the time at which this node lost its quorum, because a leader may start
-     * to write regularly only once a voter is missing.
+     * <p>The leader's silence counts only from the time at which this node lost its quorum. Silence before that time
+     * proves nothing, because a leader need not write to the database regularly while all voters are present.
      */
     private boolean isAbandoned(LogHead head, long sentNanos) {
         long silence = Math.min(

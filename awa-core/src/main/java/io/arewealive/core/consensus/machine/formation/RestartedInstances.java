@@ -21,9 +21,9 @@ import java.util.Set;
  * Recognizes members that were restarted with another database, so that they can neither take over this cluster nor
  * work in it.
  *
- * <p>A member reports to its peers when it has registered in its discovery table. It also always registers before it
- * campaigns or begins an epoch. If this node's table still lacks the member's row after any of these signs, the member
- * uses another table.
+ * <p>There are three signs that a member has registered in its discovery table: it reports its registration to its
+ * peers, it campaigns, or it begins an epoch. After any of these signs, this node reads its own table again. If the
+ * member's row is still missing, the member uses another table.
  *
  * <p>A restarted member that has not registered anywhere is accepted, because it may just be unable to reach the
  * database. However, this node takes no log entries from that member. Called from the node's loop only.
@@ -77,7 +77,8 @@ final class RestartedInstances {
     /**
      * Returns true if a message must be ignored.
      *
-     * @param isStrict whether to ignore an unregistered member even if it only follows the leader
+     * @param isStrict whether to ignore all messages of an unregistered member. If false, such a member may still
+     *     follow the leader
      */
     boolean rejects(Input.Received in, boolean isStrict) {
         var sender = new Start(in.from(), in.incarnation());
@@ -98,8 +99,8 @@ final class RestartedInstances {
             return true;
         }
         if (!view.isCurrent()) {
-            // Accept the message unchecked while the table cannot be read. The voters of an old epoch must yield to a
-            // new epoch even if they cannot reach the database.
+            // Accept the message unchecked while the table cannot be read. The message may announce a new epoch, and a
+            // voter must give up its old epoch even if it cannot reach the database.
             return false;
         }
         Message message = in.message().withoutEpoch();

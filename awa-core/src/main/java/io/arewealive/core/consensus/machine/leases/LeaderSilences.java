@@ -13,10 +13,16 @@ import java.util.Map;
  * Lets a new Raft leader determine the latest time at which an earlier leader may have confirmed a lease keep-alive.
  * Keep-alives are not in the log, so each voter reports, with its vote, how long ago it last heard from a leader.
  *
- * <p>These reports are sufficient. A leader confirms a keep-alive only after a quorum has received a later heartbeat,
- * and any quorum of the new term includes a node from that earlier quorum. If the voters have been replaced since the
- * keep-alive, the result still holds, because the new leader has then itself received the entry that replaced them.
- * Called from the node's loop only.
+ * <p>The reports of one quorum are sufficient, for the following reasons:
+ *
+ * <ol>
+ *   <li>A leader confirms a keep-alive only after a quorum has received a later heartbeat.
+ *   <li>Any two quorums overlap, so at least one of the reporting voters has received that heartbeat.
+ *   <li>The quorums may not overlap if the voters have been replaced since the keep-alive. In that case, the new leader
+ *       has received the entry that replaced them, and so has itself heard from a leader after the keep-alive.
+ * </ol>
+ *
+ * <p>Called from the node's loop only.
  */
 public final class LeaderSilences {
 
@@ -60,17 +66,17 @@ public final class LeaderSilences {
     }
 
     /**
-     * Returns the latest time at which an earlier leader can have received a keep-alive that it confirmed; the current
-     * time if too few voters have reported.
+     * Returns an upper bound on the time at which an earlier leader received its last confirmed keep-alive. Returns the
+     * current time if too few voters have reported.
      */
     long lastKeepAliveNanos() {
         long now = context.nanos();
         long own = now - context.raft().lastReplicationNanos();
         Map<NodeId, Long> heard = areOf(context.raft().term()) ? heardNanos : Map.of();
-        // The database sends no report, so estimate how long ago it last heard from a leader. If the database alone is
-        // the quorum, assume 0, because the database may have confirmed a keep-alive at any time. Under the WHEEL rule,
-        // a keep-alive needs all voters, including this node. Use the time since this node last heard from a leader in
-        // that case.
+        // The database sends no report, so estimate how long ago it last heard from a leader:
+        // - If the database alone is the quorum, assume 0. The database may have confirmed a keep-alive at any time.
+        // - Otherwise use this node's own value. If the database shares the quorum with the voters (QuorumRule.WHEEL),
+        //   a keep-alive is confirmed only by all voters together, including this node.
         long ofDatabase = context.raft().membership().has(QuorumRule.DATABASE) ? 0 : own;
         Map<NodeId, Long> known = Map.of(context.self(), own, Membership.DATABASE, ofDatabase);
         long ofQuorum = context.raft()

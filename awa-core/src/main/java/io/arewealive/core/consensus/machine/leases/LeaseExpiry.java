@@ -29,8 +29,8 @@ import java.util.TreeSet;
  * leases with their full duration.
  *
  * <p>{@linkplain LeaseKeepAlives Keep-alives} renew the leases of leaderships without a log entry, so only the Raft
- * leader knows of them. A new leader therefore times those leases from the latest time at which an earlier leader can
- * have confirmed a keep-alive.
+ * leader knows of them. A new leader therefore determines the latest time at which an earlier leader may have confirmed
+ * a keep-alive. It treats the leases of leaderships as if they had been renewed at that time.
  *
  * <p>Called from the node's loop only.
  */
@@ -101,9 +101,10 @@ public final class LeaseExpiry implements MachinePart {
     /**
      * Starts the timer of a lease, normally at the current time.
      *
-     * <p>The timer is backdated if this node is replaying a log that it took over from the database. For example, if
-     * this node saw the log stay unchanged for 5 s before the takeover, the timer counts from the beginning of those 5
-     * s. Otherwise a new instance would wait through the same period twice.
+     * <p>The timer is backdated if this node is replaying a log that it took over from the database. Before the
+     * takeover, this node has waited while the log stayed unchanged, and no lease was renewed during that wait. The
+     * timer therefore counts from the beginning of the wait. Otherwise a new instance would wait first for the
+     * takeover, and then for the whole lease.
      */
     private void startTimer(Term term) {
         long now = context.nanos();
@@ -155,7 +156,10 @@ public final class LeaseExpiry implements MachinePart {
         return isLeader && due != null ? OptionalLong.of(due.atNanos()) : OptionalLong.empty();
     }
 
-    /** Handles a voter's report of when it last heard from a leader, which precedes its vote for this node. */
+    /**
+     * Handles a voter's report of when it last heard from a leader. A voter sends this report just before it votes for
+     * this node.
+     */
     void silenceReported(NodeId voter, LeaseMessage.LeaderSilence silence) {
         silences.reported(voter, silence);
     }

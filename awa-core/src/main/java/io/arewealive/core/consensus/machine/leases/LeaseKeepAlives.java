@@ -26,10 +26,13 @@ import java.util.Optional;
 /**
  * Renews the leases of leaderships without log entries, so that an idle cluster does not write to its disks.
  *
- * <p>The Raft leader restarts the timers of the leases, and replies when a quorum has answered its next heartbeat. A
- * later leader therefore knows that no keep-alive was confirmed after its voters last heard from a leader ({@link
- * LeaderSilences}). Whenever a keep-alive is not possible, is refused or remains unanswered, the renewal is written to
- * the log instead. Called from the node's loop only.
+ * <p>For a keep-alive, the Raft leader restarts the timers of the leases. It confirms the keep-alive once a quorum has
+ * answered its next heartbeat. Each confirmed keep-alive is thus followed by a heartbeat that the voters have received.
+ * A later leader can therefore bound the time of the last keep-alive by asking the voters when they last heard from a
+ * leader ({@link LeaderSilences}).
+ *
+ * <p>Whenever a keep-alive is not possible, is refused or remains unanswered, the renewal is written to the log
+ * instead. Called from the node's loop only.
  */
 public final class LeaseKeepAlives implements MachinePart {
 
@@ -193,8 +196,9 @@ public final class LeaseKeepAlives implements MachinePart {
     }
 
     /**
-     * Returns true if a voter that did not confirm the keep-alive could become the next leader. The keep-alive is then
-     * refused, because that voter would time the leases from its own last contact with a leader.
+     * Returns true if a voter that did not confirm the keep-alive could become the next leader. The keep-alive must
+     * then be refused. That voter would time the leases from its own last contact with a leader, which may be before
+     * the keep-alive, and so could expire them too early.
      */
     private boolean bypassesSuccessor() {
         return context.raft().isAlone()

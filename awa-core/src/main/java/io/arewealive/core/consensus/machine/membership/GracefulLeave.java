@@ -30,9 +30,13 @@ import java.util.Set;
 /**
  * Stops this node gracefully: a leader transfers its leadership, a voter is replaced, and then all nodes are notified.
  *
- * <p>A permanent node is expected to return, so it remains a voter unless a node other than a witness can replace it. A
- * node that does not vote also notifies the leader and waits for a heartbeat interval, because it may already be a
- * voter without knowing it. The node leaves in any case when the timeout expires or when no other node can replace it.
+ * <p>A permanent node is expected to return, so it gives up its vote only if another node can replace it. A witness
+ * does not count as a replacement.
+ *
+ * <p>A node that does not vote also notifies the leader, and then waits for a heartbeat interval. The leader may just
+ * have made the node a voter without the node knowing it.
+ *
+ * <p>The node leaves in any case when the timeout expires or when no other node can replace it.
  *
  * <p>Called from the node's loop only.
  */
@@ -80,9 +84,9 @@ public final class GracefulLeave implements MachinePart {
     }
 
     /**
-     * Publishes an event if this ephemeral node is stopping shortly after it recovered from a hang or partition.
-     * Without the event, the outage and the stop would look like a crash followed by a failed restart. Only this
-     * process knows that it was not restarted.
+     * Publishes an event if this ephemeral node is stopping shortly after it recovered from a hang or partition. The
+     * other nodes only see that this node was lost, returned, and stopped soon afterward. Without the event, they would
+     * take this for a crash followed by a failed restart. Only this process knows that it was not restarted.
      */
     private void reportSurvival() {
         Node self = context.setup().self();
@@ -172,8 +176,9 @@ public final class GracefulLeave implements MachinePart {
 
     /**
      * Returns true if the database is unreachable and at most one other node is online. This node then need not wait to
-     * be removed from the voters. The other voter cannot continue alone while the database is unreachable, and once the
-     * database is back, it can continue without a membership change.
+     * be removed from the voters, because the removal would not help the other voter. While the database is
+     * unreachable, the other voter cannot continue alone in any case. Once the database is back, the other voter can
+     * continue without a membership change.
      */
     private boolean isPairWithoutDatabase() {
         return !context.discovery().isReached()
@@ -231,7 +236,10 @@ public final class GracefulLeave implements MachinePart {
         }
     }
 
-    /** Returns whether the leader has had enough time to report that it has made this node a voter. */
+    /**
+     * Returns true if enough time has passed since this node announced its shutdown to the leader, or if there is no
+     * leader. If the leader had just made this node a voter, this node would have learned of that by now.
+     */
     private boolean isAcknowledged() {
         long enough = Math.max(REPEAT_NANOS, context.tuning().liveness().beat().toNanos());
         return context.leader().isEmpty()

@@ -92,9 +92,11 @@ public final class LeaderDuties implements MachinePart {
     }
 
     /**
-     * Raises the fencing tokens to a minimum that is derived from the wall clock. Does so only on a leader that uses
-     * the log in the database and has never followed another leader. That log may come from a restored database, and so
-     * may lack the latest tokens. Call before a new leader submits any other command.
+     * Raises the fencing tokens to a minimum that is derived from the wall clock. Call before a new leader submits any
+     * other command.
+     *
+     * <p>The tokens are raised only if this leader uses the log in the database, and has not caught up since startup.
+     * Such a leader may have loaded its log from a restored database, which may lack the latest tokens.
      */
     public void raiseTokens() {
         if (context.isLeader()

@@ -76,8 +76,9 @@ final class NodeRecording {
     }
 
     /**
-     * Remembers the nodes that are listed in the log while this leader takes that log over. Call in every step, because
-     * this node may finish joining before the other {@linkplain LeaderDuties leader duties} are due again.
+     * While this leader is taking over the log in the database, remembers the nodes that are listed in that log. Call
+     * in every step, because the takeover may be complete before the other {@linkplain LeaderDuties leader duties} are
+     * due again.
      */
     void notePredecessors() {
         if (!context.isLeader()) {
@@ -156,9 +157,11 @@ final class NodeRecording {
     }
 
     /**
-     * Decides the state of a node that this leader has never heard from. This is needed after the leader has loaded the
-     * log from the database. The leader then has not seen the nodes in that log stop, and it may need to take over the
-     * name of one of those nodes.
+     * Decides the state of a node that this leader has never heard from.
+     *
+     * <p>This is needed after the leader has loaded the log from the database. The nodes in that log may have stopped
+     * before the leader started, so the leader cannot have observed their loss. The leader may also need to take over
+     * the name of one of those nodes.
      */
     private Optional<Command.FailureDecision> decideUnheard(Node node) {
         boolean isSuccessor = context.raft().membership().isOpen() && !context.isInTable();

@@ -30,9 +30,14 @@ import java.util.OptionalLong;
  * and acknowledgments. It could vote twice, or elect a leader that lacks entries that the voter had acknowledged.
  *
  * <p>This node ignores a restarted voter until the voter has reported the end of its log and its
- * {@link IncarnationHistory}. The voter's data is outdated if the voter had applied more entries before the restart, or
- * if its history lacks an incarnation that this node knows of. This node then keeps ignoring the voter's messages, and
- * notifies the voter.
+ * {@link IncarnationHistory}. The voter's data is outdated in either of two cases:
+ *
+ * <ul>
+ *   <li>Its log lacks entries that the voter had applied before the restart.
+ *   <li>Its history lacks an incarnation that this node knows of.
+ * </ul>
+ *
+ * <p>If the data is outdated, this node keeps ignoring the voter's messages, and notifies the voter.
  *
  * <p>This node knows the voter's earlier state from two sources: the status facts that this node has received itself,
  * and the records that leaders have written to the log, committed or not. Leaders record each startup of a voter
@@ -189,7 +194,8 @@ public final class StaleVoters implements MachinePart {
 
     /**
      * Returns true if the sender's incarnation history lacks an incarnation that this node knows of. In that case, this
-     * method also reports that the sender's data is outdated, unless the sender has only just started.
+     * method also reports that the sender's data is outdated. The report is omitted just after a restart of the sender,
+     * because the history may then come from a late message of the previous process.
      */
     private boolean isStartUnknown(NodeId from, IncarnationHistory starts) {
         if (!starts.contradicts(received(from).incarnation())
@@ -222,8 +228,8 @@ public final class StaleVoters implements MachinePart {
     }
 
     /**
-     * Returns true if a restarted node lacks entries that it had applied before. The node stays outdated even if it has
-     * fetched those entries since.
+     * Returns true if a restarted node lacks entries that it had applied before the restart. Once true, the result
+     * stays true for this incarnation of the node, even if the node fetches the missing entries.
      */
     private boolean lacksEntries(NodeId from, long incarnation, NodeFacts facts) {
         long applied = lastKnown(from).applied();

@@ -42,13 +42,14 @@ import java.util.TreeMap;
  *       record may do that, either as the leader or as a follower of its peer.
  * </ol>
  *
- * <p>Just before a claim, the node writes <em>both</em> once more. Without that write, a hanging tie-breaker could
- * apply the claim much later, when the peer is back and the claiming node is lost.
+ * <p>Just before a claim, the node tests the tie-breaker by writing <em>both</em> once more. The test makes it unlikely
+ * that the claim is sent to a hanging tie-breaker. Such a tie-breaker could apply the claim much later, when the peer
+ * is back and the claiming node is lost. The peer would then be locked out.
  *
- * <p>Only a confirmed write grants the permission to decide alone. The permission is revoked by the next attempted
- * write, and when another node decides. It is not enough for a node to read its own name in the record. An earlier
- * write whose reply was lost may still be in transit, and only a new write prevents the earlier write from taking
- * effect.
+ * <p>Only a confirmed write grants the permission to decide alone. It is not enough for a node to read its own name in
+ * the record, because an earlier write whose reply was lost may still be in transit. Only a new write prevents that
+ * earlier write from taking effect. The node loses the permission when it attempts its next write, or when another node
+ * decides.
  *
  * <p>The record also contains the last known incarnation of each node, so that a node with an older copy of its data
  * directory cannot claim the record. If the record's number is lower than a number seen before, the record comes from a
@@ -95,8 +96,8 @@ public final class TwoNodeQuorum implements MachinePart {
     private Optional<String> problem = Optional.empty();
 
     /**
-     * The permission to decide without the other node. It becomes invalid as soon as Raft receives any log replication
-     * from another node.
+     * The permission to decide without the other node. It becomes invalid as soon as this node receives log entries, a
+     * Raft heartbeat or a snapshot from another node.
      */
     private record SoloRight(NodeId other, long remoteUpdates) {}
 
@@ -204,8 +205,8 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         if (!membership.equals(context.raft().membership())) {
             membership = context.raft().membership();
-            // Recompute the log index that the other node must reach before the record can require both nodes again.
-            // That index must include the new membership entry.
+            // Make updateMode recompute jointFromIndex, so that it includes the new membership entry. The other node
+            // must reach that index before the tie-breaker record can be set back to "both".
             jointTerm = -1;
             readSoon();
         }
@@ -249,8 +250,9 @@ public final class TwoNodeQuorum implements MachinePart {
     }
 
     /**
-     * Returns the other voter if this node is one of exactly two voters. During a membership change, the outgoing or
-     * the incoming voters count as such a pair only if the tie-breaker record names them.
+     * Returns the other voter if this node is one of exactly two voters. During a membership change, there are two sets
+     * of voters: the outgoing and the incoming set. A set of two then counts only if the tie-breaker record names the
+     * same two nodes.
      */
     private Optional<NodeId> other() {
         Membership current = context.raft().membership();
@@ -301,9 +303,10 @@ public final class TwoNodeQuorum implements MachinePart {
         }
         boolean isMine = named.isPresent();
         if (isRecordOutdated() && decidedLast(other)) {
-            // The record is outdated. Only the other node may correct it, because the other node was the last to
-            // decide. However, the other node never changes a record that names this node. In that case, write the
-            // other node's name into the record, so that the other node can correct it.
+            // The record is outdated, and only the other node may correct it, because that node was the last to decide
+            // alone. This node therefore normally writes nothing. The exception is a record that names this node,
+            // because the other node never changes such a record. Write the other node's name into it, so that the
+            // other node can correct it.
             return isMine && isAvailable(other) ? Optional.of(nextRecord(other, Optional.of(other))) : Optional.empty();
         }
         boolean isDoubtful = isDoubtful(other);
@@ -315,9 +318,9 @@ public final class TwoNodeQuorum implements MachinePart {
         if (isFirst && !hasSameTieBreaker(other)) {
             return Optional.empty();
         }
-        // True if this node knows something about the record that the other node does not: the record names this node,
-        // a write by this node is unconfirmed, or the record is outdated. The other node then cannot correct the
-        // record, even as the leader.
+        // True if this node must correct the record itself, even as a follower. The other node cannot do so, even as
+        // the leader, in three cases: the record names this node, a write by this node is unconfirmed, or the record is
+        // outdated.
         boolean knowsMore = isMine || isDoubtful || isRecordOutdated();
         boolean mayEnd = !decidesAlone && isAvailable(other) && (hasEverything(other) || (follows(other) && knowsMore));
         TieBreakerRecord both = nextRecord(other, Optional.empty());

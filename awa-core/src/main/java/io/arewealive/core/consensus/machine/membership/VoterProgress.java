@@ -16,8 +16,9 @@ import java.util.Set;
 final class VoterProgress {
 
     /**
-     * The minimum interval between two progress records. It is less than a second, so that a job that runs every second
-     * can share each of its writes with a progress record.
+     * The minimum interval between two progress records. A progress record is preferably written together with another
+     * command. The interval is slightly less than a second, so that a record is due at each write of a job that runs
+     * every second.
      */
     private static final long PROGRESS_INTERVAL_NANOS = Duration.ofMillis(900).toNanos();
 
@@ -58,9 +59,11 @@ final class VoterProgress {
     }
 
     /**
-     * Records the current incarnation of a voter in the log, unless it is already recorded. In the log, this record
-     * precedes every decision that depends on a message from that incarnation. Every node that takes part in later
-     * decisions therefore knows of the incarnation, even after a restart.
+     * Records the current incarnation of a voter in the log, unless it is already recorded.
+     *
+     * <p>The record enters the log before any decision that depends on a message from that incarnation. A node that
+     * takes part in a later decision therefore has the record in its log. That node knows of the incarnation even after
+     * its own restart.
      */
     void recordStart(NodeId voter) {
         if (!context.isLeader()

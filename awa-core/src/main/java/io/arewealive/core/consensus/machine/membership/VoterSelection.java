@@ -79,8 +79,8 @@ final class VoterSelection {
         if (!current.usesDatabase() && !canChangeOver) {
             return selectMajority(candidates, leaving, max).map(Membership::of);
         }
-        // Make the database alone the quorum only if the database has the log and responds in time. Under that rule, a
-        // failed database stops all writes, even if the other voters return.
+        // Make the database alone the quorum only if the database has the log and responds in time. Once the database
+        // alone is the quorum, its failure stops all writes, even if the other voters return.
         return Optional.of(selectWithDatabase(setting, candidates, leaving, max))
                 .filter(next -> raft.isSettled() && !next.voters().isEmpty() && !next.equals(current))
                 .filter(next -> !next.isOpen()
@@ -89,9 +89,14 @@ final class VoterSelection {
     }
 
     /**
-     * Selects the voters when the database is part of the quorum. All working nodes vote, up to the maximum. A silent
-     * voter is removed quickly, because if the database fails, the cluster can continue only with all voters. A leader
-     * that is stopping makes the database alone the quorum, because its successors may be stopping, too.
+     * Selects the voters when the database is part of the quorum.
+     *
+     * <ul>
+     *   <li>All working nodes vote, up to the maximum.
+     *   <li>A silent voter is removed quickly. If the database fails, the cluster needs all voters to continue, so a
+     *       silent voter would block it.
+     *   <li>A leader that is stopping makes the database alone the quorum, because its successors may be stopping, too.
+     * </ul>
      */
     private Membership selectWithDatabase(
             QuorumSetting setting, List<NodeId> candidates, Set<NodeId> leaving, int max) {
@@ -132,8 +137,9 @@ final class VoterSelection {
         RaftView raft = context.raft();
         Set<NodeId> now = raft.membership().voters();
         if (now.size() == 2 && !awaySince.isEmpty() && !candidates.isEmpty()) {
-            // Remove the absent voter first, and add the candidate in a later change. If one change did both, the new
-            // voter could end up with a longer log than this node, and then neither node could be elected.
+            // Remove the absent voter first, and add the candidate in a later change. If one change did both, the
+            // candidate could end up with a longer log than this node. Neither node could then be elected: the
+            // candidate would refuse to vote for this node, and would itself need the vote of the absent voter.
             return raft.isAlone() ? Optional.of(Set.of(context.self())) : Optional.empty();
         }
         List<NodeId> usable = withWorkingVoters(candidates, leaving);
@@ -206,7 +212,7 @@ final class VoterSelection {
         }
     }
 
-    /** Returns the nodes that could vote from now on, the current voters first. */
+    /** Returns the current voters that can keep their vote, followed by the given candidates. */
     private List<NodeId> withWorkingVoters(List<NodeId> candidates, Set<NodeId> leaving) {
         List<NodeId> usable = new ArrayList<>(context.raft().membership().voters());
         usable.removeIf(id -> !mayVote(id) || leaving.contains(id) || awaySince.containsKey(id));

@@ -45,9 +45,9 @@ final class HeartbeatTiming {
         if (!isObserverOfLargeCluster(node)) {
             return 0;
         }
-        // The observer sends its heartbeats half as often, so it is silent for one more heartbeat interval. Allow only
-        // three quarters of that interval. With the default profile, allowing the whole interval would leave too little
-        // time to report a hung observer to all nodes within a second.
+        // The observer sends its heartbeats half as often, so it is silent for one more heartbeat interval. Extend its
+        // timeout by only three quarters of that interval. With the default profile, a hung observer can then still be
+        // reported to all nodes within a second. A whole interval would leave too little time for that.
         long forInterval = beatNanos() * 3 / 4;
         return context.raft().quorum() ? Math.max(forInterval, forPauses(facts)) : forInterval;
     }

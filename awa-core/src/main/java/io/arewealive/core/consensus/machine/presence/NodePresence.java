@@ -175,7 +175,8 @@ public final class NodePresence implements MachinePart {
 
     /**
      * Called when a cluster member outside the view has answered this node's search. If this node has no quorum, it
-     * pings that member. This node's row may have been deleted, and in that case no member contacts this node first.
+     * pings that member. This node must make the first contact, because its row may have been deleted, and members do
+     * not contact a node without a row.
      *
      * <p>No ping is sent shortly after startup, because this process may be a copy of a running node, and a copy must
      * be rejected before it contacts members.
@@ -222,8 +223,8 @@ public final class NodePresence implements MachinePart {
 
     /**
      * Determines whether this node has caught up, which means that it has applied every entry that the leader had in
-     * its log. Any of those entries may have been acknowledged to a client, even an entry that a new leader inherited
-     * and has not applied yet.
+     * its log. It is not enough to apply the entries that the leader has applied. A new leader may have inherited
+     * entries that it has not applied yet, but that were already acknowledged to a client.
      *
      * <p>Raft messages to voters do not contain the leader's last index. This node therefore asks for that index as
      * soon as it learns of a leader, and repeats the request in case the reply is lost.
@@ -365,14 +366,17 @@ public final class NodePresence implements MachinePart {
 
     /**
      * Returns true if a node must be removed from the network view. In a small cluster, every offline node is removed.
+     * In a large cluster, the following rules apply:
      *
-     * <p>In a large cluster, an offline node is removed only if its process has exited or it has been offline for a
-     * while. While this node has a quorum, the log must also no longer show the node as online. Removals are limited
-     * because a removed node can return only through a view merge, and on a busy machine the load of a merge delays
-     * further nodes.
+     * <ul>
+     *   <li>A node that has left is removed at once. Most nodes have no connection to that node, and so cannot wait for
+     *       the connection to close.
+     *   <li>While this node has a quorum, an offline node stays as long as the log shows it as online.
+     *   <li>Any other offline node is removed if its process has exited, or once it has been offline for a while.
+     * </ul>
      *
-     * <p>A node that has left a large cluster is removed at once. Most nodes have no connection to that node, and so
-     * cannot wait for the connection to close.
+     * <p>A large cluster limits removals because a removed node can return only through a view merge. On a busy
+     * machine, the load of a merge delays further nodes.
      */
     private boolean isLost(Peer peer) {
         if (!context.topology().isLargeCluster()) {
@@ -430,8 +434,8 @@ public final class NodePresence implements MachinePart {
         if (online.isEmpty()) {
             online.addAll(sourcesWithoutTable());
         }
-        // Also let Raft pull from nodes that have recently contacted this node. The known voters may be outdated, and
-        // while this node has no row, it monitors no neighbors that it could pull from.
+        // Also let Raft pull from nodes that have recently contacted this node. There may be no other source: the known
+        // voters may be outdated, and a node without a row in the node table monitors no neighbors.
         contacts.stream()
                 .filter(node -> isUnlisted(node) || (!context.isInTable() && isHealthy(node)))
                 .forEach(online::add);
@@ -444,9 +448,14 @@ public final class NodePresence implements MachinePart {
     /**
      * Returns the nodes from which to pull the log while no node in the node table is online.
      *
-     * <p>Nodes that have recently contacted this node are preferred to the members of the network view, for two
-     * reasons. If the view is large, pulling from its members would cost many connections. If the view is small and the
-     * running cluster has suspended its own view, this node's view may contain only nodes that have no log either.
+     * <p>Nodes that have recently contacted this node are preferred, because the members of the network view can be
+     * poor sources:
+     *
+     * <ul>
+     *   <li>If the view is large, pulling from its members would cost many connections.
+     *   <li>If the view is small, it may contain only nodes that have no log either. This happens when the running
+     *       cluster has suspended its own view.
+     * </ul>
      */
     private Set<NodeId> sourcesWithoutTable() {
         Set<NodeId> sources = new HashSet<>(context.member().isCaughtUp() ? List.of() : contacts);

@@ -45,10 +45,12 @@ final class PingSchedule {
     }
 
     /**
-     * Returns true if pings are needed in a large cluster. There, a ping requests heartbeats from a monitored node that
-     * does not regard this node as its neighbor. Pings are needed in every round until {@linkplain
-     * io.arewealive.core.consensus.machine.context.Topology#hasSettledNeighbours monitoring is mutual}, and then only
-     * once per idle interval.
+     * Returns true if pings are needed in a large cluster.
+     *
+     * <p>A monitored node may not regard this node as its neighbor. Such a node sends heartbeats to this node only if
+     * this node pings it. Pings are therefore needed in every round until {@linkplain
+     * io.arewealive.core.consensus.machine.context.Topology#hasSettledNeighbours monitoring is mutual}. After that,
+     * they are needed only once per idle interval.
      */
     private boolean isNeededByNeighbours(NodeFacts own) {
         return !context.topology().hasSettledNeighbours()

@@ -78,8 +78,8 @@ final class AbsentNodePings {
     }
 
     /**
-     * Returns the voters that are not online, or an empty list once this node has caught up. A starting node pings
-     * these voters in case it cannot catch up from its neighbors.
+     * Returns the voters that a starting node pings in case it cannot catch up from its neighbors. These are the voters
+     * that are not online. The list is empty once this node has caught up.
      */
     private List<NodeId> neededVoters() {
         return context.raft().membership().voters().stream()

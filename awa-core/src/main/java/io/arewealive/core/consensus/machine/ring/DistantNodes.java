@@ -21,8 +21,9 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>A reported loss is adopted if this node has not heard from the monitored node recently either.
- *   <li>A new failure decision is adopted if this node does not observe the monitored node as online. A node that has
- *       just returned thus gets the full timeout to be heard before this node contradicts the decision.
+ *   <li>A new failure decision is adopted if this node observes the monitored node as neither online nor suspect. For
+ *       example, the log says that a lost node is back, but this node has not heard from it yet. The node then counts
+ *       as online, and gets the full timeout to be heard before this node contradicts the decision.
  * </ul>
  */
 final class DistantNodes {
@@ -50,8 +51,8 @@ final class DistantNodes {
      */
     void followLog(Predicate<NodeId> isRelayed) {
         boolean isRejoining = quorumReturn.isRejoining();
-        // Just after an election, keep the losses that neighbors relayed during the election, even though the log does
-        // not show them. The new leader is about to record them.
+        // Just after an election, let offline nodes stay offline even though the log still shows them as online.
+        // Neighbors relayed these losses during the election, and the new leader is about to record them.
         boolean keepsLosses = quorumReturn.isRepairing();
         quorumReturn.updateOwnSide();
         decisionsSeen.keySet().retainAll(context.liveness().nodes());

@@ -22,17 +22,19 @@ import java.util.TreeMap;
  * Derives the leader's failure decisions in a large cluster, where most nodes show these decisions instead of their own
  * observations. Called from the node's loop only.
  *
- * <ul>
- *   <li>The leader monitors a node itself as soon as a report about that node differs from the log. A node that answers
- *       the leader is online.
- *   <li>Otherwise a node is offline if two nodes observe it as offline; the leader may be one of them. A single bad
- *       link is therefore never enough.
- *   <li>Otherwise a node is online if another node keeps hearing from it.
- * </ul>
+ * <p>The leader monitors a node itself as soon as a report about that node differs from the log. The first matching
+ * rule then decides:
+ *
+ * <ol>
+ *   <li>The node is online if it answers the leader.
+ *   <li>The node is offline if two nodes observe it as offline; the leader may be one of them. A single bad link is
+ *       therefore never enough.
+ *   <li>The node is online if another node keeps hearing from it.
+ * </ol>
  *
  * <p>An observation that differs from the log expires unless it is repeated. An observation that agrees with the log is
- * not repeated, and stays until its observer contradicts it. The decision therefore does not alternate while the
- * observers disagree.
+ * not repeated, and stays until its observer contradicts it. A decision thus keeps the observations that support it,
+ * and does not flip back and forth while the observers disagree.
  */
 public final class FailureConfirmation {
     private static final int REQUIRED_OBSERVERS = 2;

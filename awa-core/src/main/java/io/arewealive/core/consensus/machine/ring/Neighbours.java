@@ -143,8 +143,8 @@ final class Neighbours {
      * Returns true if this node has never heard from the given peer, but counts the peer as running because the log
      * says that the peer is online.
      *
-     * <p>The log can be trusted whether or not the leader monitors all nodes. If the leader does, it would have
-     * recorded a loss by now. If it does not, it relies on the reports of the peer's neighbors.
+     * <p>The log can be trusted because the leader would have recorded the loss of the peer by now. The leader either
+     * monitors all nodes itself, or learns of a loss from the reports of the peer's neighbors.
      */
     private boolean isCountedByLeader(Peer peer) {
         return peer.state() == NodeState.UNKNOWN

@@ -18,8 +18,9 @@ final class QuorumReturn {
     private static final long REPAIR_NANOS = Duration.ofSeconds(1).toNanos();
 
     /**
-     * After a partition, this node waits for the log to show the nodes from its own side as online again. This is the
-     * maximum wait between two such returns. After this time, the remaining nodes are considered unreachable.
+     * After a partition, this node waits for the log to show the nodes from its own side as online again. This is how
+     * long it waits for the next of these nodes. If none comes back online within this time, the remaining nodes are
+     * considered unreachable.
      */
     private static final long MAX_GAP_NANOS = Duration.ofSeconds(5).toNanos();
 

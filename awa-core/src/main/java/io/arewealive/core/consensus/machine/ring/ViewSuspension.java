@@ -24,8 +24,8 @@ import java.util.Optional;
  */
 final class ViewSuspension {
     /**
-     * How long the view stays suspended after it is needed again. A node that has just been upgraded briefly appears
-     * with its previous version, and without this delay that would resume the view.
+     * How long the view stays suspended after it is needed again. The delay covers a node that has just been upgraded.
+     * Such a node briefly appears to run its previous version, which may need the view.
      */
     private static final long RESUME_DELAY_NANOS = Duration.ofSeconds(5).toNanos();
 

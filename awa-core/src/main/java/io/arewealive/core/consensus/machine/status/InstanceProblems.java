@@ -39,8 +39,9 @@ final class InstanceProblems {
      * The inputs from which the history of instances was last derived. The history is derived again only if these
      * inputs change, because deriving it takes a pass over all events.
      *
-     * @param lastEvent the number of the latest event if {@code departures} is not empty, and otherwise 0. Without a
-     *     pending departure, an event can affect the history only if the node table changes too
+     * @param lastEvent the number of the latest event, or 0 if {@code departures} is empty. Without a pending
+     *     departure, events need not be tracked: an event can then affect the history only if the node table changes
+     *     too
      */
     private record Basis(ChangeHash table, long dismissed, List<Departure> departures, long lastEvent) {}
 

@@ -32,8 +32,9 @@ final class LostInstances {
     static final Duration SHOWN = Duration.ofMinutes(10);
 
     /**
-     * How long before the departure of an instance its replacement may have joined. However, if the two instances
-     * joined within this time of each other, they are assumed to run side by side, and neither replaces the other.
+     * How early a replacement may join. A new instance can replace a departing instance if it joined at most this long
+     * before the departure. However, two instances that joined within this time of each other are assumed to run side
+     * by side, and neither replaces the other.
      */
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 

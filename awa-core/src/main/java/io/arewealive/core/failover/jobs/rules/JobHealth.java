@@ -163,9 +163,14 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
     }
 
     /**
-     * Returns the due time of a run that was skipped because the cluster recovered from the loss of its quorum. This
-     * can be a run that an operator has requested, or a scheduled run. A scheduled run is returned only if the job
-     * catches up on missed runs and no later run is due within a minute.
+     * Returns the due time of a run that was skipped because the cluster recovered from the loss of its quorum. Two
+     * kinds of runs are reported, in this order of precedence:
+     *
+     * <ol>
+     *   <li>A scheduled run of a job that catches up on missed runs. It is not reported if a later run is due within a
+     *       minute.
+     *   <li>A run that an operator has requested.
+     * </ol>
      */
     private Optional<Instant> skippedDue() {
         return entry.times()

@@ -63,9 +63,14 @@ final class JobRegistrations {
     }
 
     /**
-     * Returns true if this node must write the job record. If the nodes define the job differently, the stored
-     * definition belongs to the last node that the record lists. Other nodes do not replace that definition while that
-     * node is online.
+     * Returns true if this node must write the job record. There are three reasons:
+     *
+     * <ul>
+     *   <li>The record does not list this node, and lists fewer than {@link #MAX_NODES} online nodes.
+     *   <li>The job has neither a last run nor a time from which its due times count.
+     *   <li>The stored definition differs from this node's definition. The stored definition belongs to the last node
+     *       that the record lists. While that node is online, no other node replaces the definition.
+     * </ul>
      */
     private static boolean isOutdated(ScheduledJob job, JobEntry entry, JobSnapshot snapshot) {
         StoredJob stored = entry.jobOrDefault();

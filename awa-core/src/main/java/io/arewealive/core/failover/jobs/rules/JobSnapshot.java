@@ -54,8 +54,8 @@ public record JobSnapshot(
     }
 
     /**
-     * Extends {@code done}, the time up to which a job's runs count as done, by the runs that a cluster recovery has
-     * skipped.
+     * Counts the runs that a cluster recovery has skipped as done. Both {@code done} and the result are a time up to
+     * which a job's runs count as done.
      *
      * <p>Returns {@code skippedUntil} if the recovery skipped a run that was due after {@code done}. Otherwise returns
      * {@code done} unchanged, so that a job with a fixed delay keeps counting the delay from its last run.

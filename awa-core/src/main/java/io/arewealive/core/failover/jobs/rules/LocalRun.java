@@ -64,8 +64,9 @@ final class LocalRun {
     }
 
     /**
-     * Recomputes this run's lease duration from the given lease timing, and returns the result if it is shorter than
-     * the current lease. Empty if the result is not shorter, or if the run has finished.
+     * Returns a shorter lease for an unfinished run that a closing node leaves behind. Its duration is computed from
+     * the given lease timing. Returns empty if the run has finished, or if the result would not be shorter than the
+     * current lease.
      */
     Optional<ShorterLease> leftBehind(LeaseTiming node) {
         Duration time =
@@ -156,8 +157,8 @@ final class LocalRun {
      * Finishes a run whose task was never called. Another node may then take the run over, even if the job is set to
      * run at most once.
      *
-     * <p>This does not apply to a run that has lost its lease or exceeded its time limit. Such a run finishes like any
-     * other interrupted run.
+     * <p>A run that has lost its lease or exceeded its time limit is an exception. Such a run finishes like any other
+     * interrupted run, even though its task was never called.
      */
     void declined(Instant now) {
         if (interruption.filter(cause -> cause != Interruption.STOPPED).isPresent()) {

@@ -42,9 +42,9 @@ record RunTiming(Duration lease) {
     /**
      * Returns how long a run may continue after a confirmed lease renewal, counted from when the renewal was sent.
      *
-     * <p>The result is the job lease plus the renewal interval plus the time to confirm a renewal. The run thus
-     * survives a process pause that lasts a whole job lease. In the worst case, the pause begins just before the next
-     * renewal is due, and that renewal must still be sent and confirmed after the pause.
+     * <p>The run must survive a process pause that lasts a whole job lease. In the worst case, the pause begins just
+     * before the next renewal is due, and that renewal is sent and confirmed only after the pause. The result is
+     * therefore the sum of the renewal interval, the job lease, and the time to confirm a renewal.
      */
     Duration tenure() {
         return renewal().plus(lease).plus(CONFIRMATION_TIME);

@@ -167,8 +167,8 @@ public final class ScheduleRules {
     public void leasesLost(LongPredicate nanos) {
         agenda.addAll();
         for (ScheduledJob job : jobs.values()) {
-            // Discard the claim. The claim may have failed at first, and only been applied later by a cluster recovery.
-            // In that case, another node may already have used the claim's fencing token.
+            // Discard the claim, because its fencing token may not be unique. A claim that seemed to have failed can
+            // still be applied by a later cluster recovery. Another node may have used the same token in the meantime.
             if (job.claim.filter(claim -> nanos.test(claim.sentNanos())).isPresent()) {
                 job.claim = Optional.empty();
                 job.localRun.ifPresent(LocalRun::lose);

@@ -43,8 +43,8 @@ final class ScheduledJob {
     record Definition(DueTimes times, JobOptions options, JobDefinition stored, Instant since) {}
 
     /**
-     * Summarizes all claims that were sent for one revision of the run record. It holds the earliest send time and the
-     * shortest lease, because any of these claims may be the one that succeeds.
+     * The claims that were sent for one revision of the run record. Any of these claims may be the one that succeeds,
+     * so this record assumes the worst case: the earliest send time and the shortest lease.
      */
     record Claim(long revision, long sentNanos, RunTiming timing) {}
 

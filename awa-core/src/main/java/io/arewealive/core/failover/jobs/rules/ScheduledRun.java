@@ -25,8 +25,8 @@ import java.util.OptionalLong;
  * @param message the failure message
  * @param isLeased whether the run started with a {@link RunLease}; runs of older AWA versions have no lease
  * @param earlier the runs before this run
- * @param failingSince the start time of the first run since the last success that hung or failed with no retry left;
- *     empty if there is no such run
+ * @param failingSince when the job began to fail: the start time of the first failed run since the last success; empty
+ *     if there is none. A run counts only if it hung, or if it failed with no retry left
  */
 public record ScheduledRun(
         String schedule,

@@ -14,8 +14,8 @@ import java.util.List;
  * @param group the balancing group that the node has set for the leadership; empty for none
  * @param failure a description of the task's recent failure on the node; empty if there is none
  * @param formerFailure an older failure that is still shown but does not affect elections; empty if there is none
- * @param isFailureSettled whether the task has had time to fail again since the shown failure, and has not done so on
- *     this node
+ * @param isFailureSettled whether the shown failure seems to be over: the task has since had time to fail again on this
+ *     node, and has not done so
  * @param hooks the names of the hooks that start something when the node becomes the leader. They do not affect
  *     elections
  */
