@@ -1,7 +1,10 @@
 /**
  * The implementation of {@code io.arewealive.api}. It is open because JGroups and JPA access its classes by reflection.
  */
-// JGroups declares only its module name, awa-test is built later, and extensions of the former type are loaded, too.
+// The suppressed warnings have these causes:
+// - requires-automatic: JGroups declares only its module name.
+// - module: packages are exported to awa-test, which is built after this module.
+// - deprecation: this module also loads extensions of the deprecated type Face.
 @SuppressWarnings({"requires-automatic", "module", "deprecation"})
 open module io.arewealive.core {
     requires transitive io.arewealive.api;

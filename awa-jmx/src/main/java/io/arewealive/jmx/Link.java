@@ -74,8 +74,8 @@ final class Link implements AutoCloseable {
     }
 
     /**
-     * Invokes an operation that recognizes a retry by its command id. The response also tells whether an earlier
-     * attempt may have been executed.
+     * Invokes an operation that takes a command id. The operation is safe to retry, because the server recognizes a
+     * retry by that id. The response also tells whether an earlier attempt may have been executed.
      */
     Response<Object> invokeCommand(String type, String operation, Duration operationTime, Object... arguments) {
         return call(

@@ -132,7 +132,8 @@ final class Poller implements AutoCloseable {
             throw e;
         } finally {
             setPollingThread(Optional.empty());
-            Thread.interrupted(); // clears an interrupt that arrived together with the response
+            // Clear an interrupt that arrived together with the response, so that it does not reach a listener.
+            Thread.interrupted();
         }
     }
 

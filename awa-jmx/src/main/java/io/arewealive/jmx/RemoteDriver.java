@@ -179,8 +179,8 @@ public final class RemoteDriver implements AutoCloseable {
 
     /**
      * Passes the leadership state from a response to the driver, and updates the time until which the leadership is
-     * guaranteed. That time is the sum of three values: when the request was sent, how long the server waited before it
-     * responded, and how long the server guarantees the leadership.
+     * guaranteed. The guarantee counts from the response. To find the earliest possible time of the response, this
+     * method adds the server's waiting time to the time at which the request was sent.
      */
     private synchronized void handleResponse(long sent, Attendance answer) {
         expiresNanos = sent + answer.waited().plus(answer.valid()).toNanos();

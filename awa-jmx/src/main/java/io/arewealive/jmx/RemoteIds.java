@@ -17,7 +17,7 @@ final class RemoteIds {
 
     private volatile LogPosition lastPosition = new LogPosition(0, System.nanoTime() - MAX_AGE_NANOS);
 
-    /** The log index of the server and the time at which it was requested. */
+    /** The server's log index, and the time at which this client requested the index. */
     private record LogPosition(long logIndex, long requestedNanos) {}
 
     CommandId next(Link link) {

@@ -62,8 +62,9 @@ public final class ReplicatedRecords {
      */
     public synchronized RecordSnapshot snapshot() {
         KvView now = store.get();
-        // Also reread after a restore. A new store is published before the history is reset, so the cache may have
-        // applied changes of the previous store.
+        // Also reread everything after a restore. A restore publishes the new store first, and resets the history
+        // afterward. Between these two steps, the cache may have read the new store, and then applied changes that
+        // belong to the previous store.
         if (now != cached || !readChanges() || restores != history.restores()) {
             restores = history.restores();
             read(now);
@@ -87,9 +88,9 @@ public final class ReplicatedRecords {
     private void read(KvView view) {
         long from = view.totals().revision();
         List<KvEntry> entries = view.withPrefix(KvKeys.OWN);
-        // Treat the cache as incomplete until it has reached history.floor(), the lowest revision that the history
-        // still accepts. The history has dropped the changes before that revision, and the view may not contain all of
-        // them.
+        // Treat the cache as incomplete until it has reached both the view's revision and history.floor(). The floor is
+        // the lowest revision that the history still accepts. Changes up to the floor may be missing from the view, and
+        // the history no longer has them.
         long upTo = Math.max(view.totals().revision(), history.floor());
         cache.begin(entries, from, upTo);
     }

@@ -11,7 +11,10 @@ import java.util.Optional;
  * @param problem why it cannot be read
  */
 public record StoredRecord<T>(long revision, long lease, Optional<T> record, Optional<String> problem) {
-    /** Returns why a record that must be bound to a lease cannot be used: it is unreadable, or has no lease. */
+    /**
+     * Checks a record that requires a lease. Returns the problem if the record is unreadable or has no lease; otherwise
+     * empty.
+     */
     public Optional<String> problemOfLeased() {
         return problem.or(() -> lease == 0 ? Optional.of("its record is not bound to a lease") : Optional.empty());
     }

@@ -30,8 +30,9 @@ public record Remedy(
     }
 
     /**
-     * Creates a remedy that describes how to start a node. The text for Spring Boot is also used for an application's
-     * administrator, because that text names settings, which every application can use.
+     * Creates a remedy that describes how to start a node. The text {@code springProperties} serves two audiences:
+     * Spring Boot users, and the administrator of any other application. The text suits both, because it names
+     * settings, which every application can use.
      */
     static Remedy start(String command, String serviceCommand, String javaCall, String springProperties) {
         return new Remedy(command, serviceCommand, javaCall, springProperties, springProperties, "", false);

@@ -8,9 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewords the remedies in refusals that are part of the replicated state, or that another node sends. These texts name
- * launcher commands, and cannot be changed at their source, because earlier versions store and expect them. No other
- * message is rewritten, and a new text of this kind must not name a command.
+ * Rewrites the launcher commands in certain refusal messages, so that the remedy matches this node's style. These
+ * messages are part of the replicated state, or are sent by another node. They cannot be changed where they are
+ * created, because earlier versions store and expect the same text.
+ *
+ * <p>No other message is rewritten. A new message that is replicated or sent to another node must not name a command.
  */
 public final class SharedTexts {
 

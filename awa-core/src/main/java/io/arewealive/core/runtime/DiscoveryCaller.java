@@ -98,7 +98,10 @@ public final class DiscoveryCaller implements AutoCloseable {
         }
     }
 
-    /** Marks the entry of a permanent node as inactive when it stops, if the database answers quickly. */
+    /**
+     * Marks the entry of a permanent node as inactive. Called when the node stops. The entry may remain active if the
+     * database does not answer quickly.
+     */
     public void resign(NodeId node) throws InterruptedException {
         if (!succeedsQuickly(table -> resign(table, node))) {
             LOG.debug("id={} remains active in the table awa_discovery", node);

@@ -143,7 +143,10 @@ public final class EffectDispatcher implements Consumer<Effect> {
         }
     }
 
-    /** Logs an event. An event that occurs in both streams is logged only once, as observed by this node. */
+    /**
+     * Logs an event. Some events occur in both the local stream and the cluster stream. If the copy in the cluster
+     * stream has the severity INFO, that copy is logged only at debug level.
+     */
     private void logEvent(Event event) {
         boolean isDuplicate = event.stream() == EventStream.CLUSTER
                 && event.severity() == Severity.INFO
@@ -170,9 +173,10 @@ public final class EffectDispatcher implements Consumer<Effect> {
      * Returns a more accurate log message for an event about a gap in monitoring, or empty for any other event.
      *
      * <p>The Raft log records once a minute that the nodes are being monitored. The event's stored text claims that the
-     * cluster has had no leader since the last such record. However, a cluster that was stopped may have worked for up
-     * to a minute after that record. Only the log message is corrected, because the stored text is replicated state and
-     * must not change.
+     * cluster has had no leader since the last such record. That claim can be wrong: a stopped cluster may have worked
+     * for up to a minute after the record.
+     *
+     * <p>Only the log message is corrected, because the stored text is replicated state and must not change.
      */
     private static Optional<String> describeMonitoringGap(Event event) {
         Optional<Instant> from = EventTimes.detail(event, "from");

@@ -364,9 +364,10 @@ public final class LogWriter implements AutoCloseable {
     }
 
     /**
-     * Writes the queued effects, stops the thread and closes the log, and waits a limited time for that. A write that
-     * hangs is not aborted, so the data directory stays locked: the next process that opens it must not find that write
-     * still running. Idempotent.
+     * Writes the queued effects, stops the thread and closes the log. Waits a limited time for these steps. Idempotent.
+     *
+     * <p>If a write hangs, it is not aborted, and the data directory stays locked until the write returns. Otherwise
+     * another process could open the directory while the write is still running.
      */
     @Override
     public void close() {

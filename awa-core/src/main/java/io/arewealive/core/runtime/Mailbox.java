@@ -24,7 +24,7 @@ public final class Mailbox {
     private final Condition arrived = lock.newCondition();
     private final ArrayDeque<Input> queue = new ArrayDeque<>();
     private final AtomicLong refused = new AtomicLong();
-    /** The number of queued inputs that are not deferrable, and so always wake the loop. */
+    /** The number of queued inputs that always wake the loop, because {@link Input#isDeferrable} is false for them. */
     private int urgent;
 
     private boolean deferring;
@@ -85,7 +85,7 @@ public final class Mailbox {
     /**
      * Removes queued inputs; waits for the first one if the queue is empty.
      *
-     * @param isPatient whether to keep waiting when only deferrable inputs are queued
+     * @param isPatient true to keep waiting while all queued inputs may be delayed; see {@link Input#isDeferrable}
      */
     void take(List<Input> into, int most, long waitNanos, boolean isPatient) throws InterruptedException {
         lock.lock();

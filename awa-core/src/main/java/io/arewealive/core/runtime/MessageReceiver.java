@@ -127,7 +127,8 @@ public final class MessageReceiver implements ChannelListener {
 
     @Override
     public void refused(String from, String why) {
-        // Queue refusals with low priority, so that messages from non-members cannot displace messages from members.
+        // Report the rejected frames with low priority, so that frames from non-members cannot displace messages from
+        // members.
         mailbox.offerMinor(new Input.Refused(from, why));
     }
 }

@@ -94,8 +94,8 @@ public final class PendingCalls {
     /**
      * Sends a request to the loop without waiting.
      *
-     * @param question creates the input from the token that identifies its reply; the loop replies within the time that
-     *     the input names
+     * @param question creates the input from the token that identifies its reply. The input must specify a timeout,
+     *     within which the loop replies
      * @param otherwise creates the result if there is no reply
      * @param then receives the result. Called on the loop's thread or the caller's, and must return immediately
      */

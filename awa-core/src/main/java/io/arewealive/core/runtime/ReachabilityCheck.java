@@ -20,10 +20,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * Checks whether a process still listens at the address of a node. Runs on the threads {@code awa-reachability-n}.
  *
- * <p>Only a refused connection is evidence that the process has exited; a timeout or a response is not. A connection
- * that is accepted and then closed is no evidence either, but the check is then repeated: when a process is killed, the
- * kernel closes its connections first and its listening socket last, and accepts connections until then. On a busy
- * machine this can take a while, so the delay doubles with each attempt.
+ * <p>Only a refused connection is evidence that the process has exited; a timeout or a response is not.
+ *
+ * <p>If a connection is accepted and then closed, the check is repeated, because the process may be exiting. When a
+ * process is killed, the kernel closes the process's connections first and its listening socket last. Until then, the
+ * kernel still accepts connections. On a busy machine this can take a while, so the delay doubles with each attempt.
  */
 public final class ReachabilityCheck implements AutoCloseable {
 
@@ -33,9 +34,9 @@ public final class ReachabilityCheck implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 8;
 
     /**
-     * A refused connection counts as evidence only if the refusal arrives within this time. The reason is that Java
-     * throws the same exception for a refusal and for the kernel's connect timeout, which is at least 3 s. A check can
-     * run into the kernel's timeout only if this process pauses.
+     * A refused connection counts as evidence only if the refusal arrives within this time. A later exception may be
+     * the kernel's connect timeout, for which Java throws the same exception as for a refusal. The kernel's timeout is
+     * at least 3 s. The much shorter {@link #TIMEOUT_MILLIS} expires first, unless this process pauses.
      */
     private static final long MAX_REFUSAL_NANOS = Duration.ofMillis(2_500).toNanos();
 
@@ -117,7 +118,7 @@ public final class ReachabilityCheck implements AutoCloseable {
         } catch (NoRouteToHostException e) {
             return Answer.NONE;
         } catch (SocketException e) {
-            // A reset can arrive before connect() returns, which counts as accepted and then closed.
+            // A reset can arrive before connect() returns. Treat it like a connection that was accepted and closed.
             return Answer.HUNG_UP;
         } catch (IOException e) {
             return Answer.NONE;

@@ -17,15 +17,15 @@ import java.util.function.LongSupplier;
 public final class StartupWait {
 
     /**
-     * The maximum time for which calls wait after startup. It is longer than a cluster takes to form after all its
-     * instances were lost. A node that needs more time has a problem, which callers should be told.
+     * The maximum time for which calls wait after startup. This time is enough for a cluster to form again after all
+     * its instances were lost. If a node needs longer, the node has a problem, and its callers should learn about that.
      */
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /**
      * The maximum time after startup for which {@link #awaitFirstJoin} waits. It is longer than {@link #LIMIT}, because
-     * the callers of that method would otherwise skip their work permanently. It also covers the longer discovery
-     * timeout of nodes with a long lease.
+     * that method is called for work that runs only once, at startup. If the wait is too short, that work is never
+     * done. The limit also covers the longer discovery timeout of nodes with a long lease.
      */
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(45);
 
@@ -75,7 +75,7 @@ public final class StartupWait {
         endJoinWait();
     }
 
-    /** Lets {@link #awaitFirstJoin} return. Other calls still wait within their timeouts. */
+    /** Makes {@link #awaitFirstJoin} return. Calls in {@link #await} continue to wait within their timeouts. */
     public void endJoinWait() {
         joinWaitEnded.countDown();
     }
@@ -88,11 +88,16 @@ public final class StartupWait {
     }
 
     /**
-     * Returns true if the caller may retry a command with a new id. That is the case if the id was created before this
-     * node knew the commit index, this is the first use of the id, and the startup limit has not passed.
+     * Returns true if the caller may retry a command with a new id. All of these conditions must hold:
      *
-     * <p>The retry is needed because such an id contains the log index 0. A long-running cluster therefore mistakes the
-     * command for a late retry whose outcome it has forgotten.
+     * <ul>
+     *   <li>The id was created before this node knew the commit index.
+     *   <li>This is the first use of the id.
+     *   <li>The startup limit has not passed.
+     * </ul>
+     *
+     * <p>The retry is needed because such an id contains the log index 0, which makes the command look very old. A
+     * long-running cluster mistakes the command for a late retry whose outcome the cluster has forgotten.
      */
     public boolean takeEarlyId(CommandId id) {
         return id.logIndex().orElse(1) == 0 && earlyIds.remove(id) && nanos.getAsLong() - limitNanos < 0;

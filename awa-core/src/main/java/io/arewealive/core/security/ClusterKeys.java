@@ -227,11 +227,12 @@ public final class ClusterKeys {
                         file
                                 + " is more than one key rotation stage ahead of or behind the other nodes; copy the file from one of those nodes");
             }
-            if (!next.entries().equals(copy().entries())) { // skip the write if a node that shares the file has done it
+            // Skip the write if the file already has these keys. Another node may share the file and have replaced it.
+            if (!next.entries().equals(copy().entries())) {
                 PrivateFile.write(file, bytes, PrivateFile.OWNER);
                 Ownership.transferToOwner(clusterFiles().file(""), String.valueOf(file.getFileName())::equals);
             }
-            replaceKeys(next); // refresh() reports the change later
+            replaceKeys(next); // use the new keys now; the next refresh() reports the change
         } catch (IOException | GeneralSecurityException e) {
             throw new InitException(
                     Reason.REFUSED,

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 public record HostResolver(String bind) {
 
     /**
-     * Matches IP address literals and {@code localhost}. If such a host resolves to loopback here, it does so on every
-     * machine.
+     * Matches IP address literals and {@code localhost}. These hosts mean the same on every machine: if one of them
+     * resolves to loopback here, it resolves to loopback everywhere.
      */
     private static final Pattern ADDRESS_OR_LOCALHOST = Pattern.compile("(?i)[\\d.]+|.*:.*|.*\\blocalhost\\b.*");
 

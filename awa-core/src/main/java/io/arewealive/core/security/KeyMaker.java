@@ -143,7 +143,8 @@ final class KeyMaker {
             Thread.currentThread().interrupt();
             throw new InitException(Reason.REFUSED, "interrupted while the keys were created", e);
         } finally {
-            // Unlike Process.destroyForcibly(), this leaves the output stream open.
+            // Kill the process through its handle. Process.destroyForcibly() would also close the process's output,
+            // which is read below.
             process.toHandle().destroyForcibly();
         }
         if (process.exitValue() != 0) {

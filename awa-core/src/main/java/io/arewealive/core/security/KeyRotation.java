@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the keys of a running cluster in three stages. Each server trusts every certificate in its key file and presents the oldest
- * valid key. If each stage is copied to all servers before the next one begins, all servers trust each other at any time:
+ * Replaces the keys of a running cluster in three stages. Each server trusts every certificate in its key file, and
+ * presents the oldest valid key. In each stage, the key file has the following content:
  *
  * <ol>
- *   <li>The old key and a new one: the old key is presented, both are trusted.
- *   <li>The new key and the old certificate: the new key is presented, both are trusted.
- *   <li>The new key only: the old one is no longer trusted.
+ *   <li>The old key and the new key. The old key is presented, and both keys are trusted.
+ *   <li>The new key and the old certificate. The new key is presented, and both keys are trusted.
+ *   <li>The new key only. The old key is no longer trusted.
  * </ol>
+ *
+ * <p>Each stage must be copied to all servers before the next stage begins. All servers then trust each other at all
+ * times.
  */
 final class KeyRotation {
 

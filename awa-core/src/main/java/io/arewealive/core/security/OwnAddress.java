@@ -38,8 +38,8 @@ public record OwnAddress(String text, String why) {
      * Returns the source address of the route to other nodes.
      *
      * @param peers the nodes to reach, as {@code host} or {@code host:port}. The first peer that can be resolved and
-     *     has a route determines the address. A name that resolves to loopback, as this machine's own name may, is used
-     *     only if no other peer has a route
+     *     has a route determines the address. A name that resolves to loopback is used only if no other peer has a
+     *     route. This machine's own name may be such a name
      */
     public static OwnAddress choose(List<String> peers) {
         return choose(peers, OwnAddress::localAddressTowards);
@@ -130,9 +130,9 @@ public record OwnAddress(String text, String why) {
             for (InetAddress address : InetAddress.getAllByName(host)) {
                 boolean named = !host.equals(plain(address));
                 if (host.equalsIgnoreCase("localhost") && address.isLoopbackAddress()) {
-                    // The name localhost means loopback on every machine, so accept the loopback address. The next
-                    // check rejects loopback for other names, such as this machine's host name, because other machines
-                    // resolve those names differently.
+                    // Accept a loopback address for localhost, which means loopback on every machine. For other names,
+                    // such as this machine's host name, a loopback address is rejected below. Other machines resolve
+                    // those names differently.
                     return Optional.of(plain(address));
                 }
                 if (NetworkInterface.getByInetAddress(address) != null && !(named && address.isLoopbackAddress())) {
@@ -143,7 +143,7 @@ public record OwnAddress(String text, String why) {
                 }
             }
         } catch (IOException e) {
-            // The name can only be resolved on other machines, or not yet.
+            // Treat the host as another machine. Its name may resolve only on other machines, or only later.
         }
         return Optional.empty();
     }

@@ -22,8 +22,9 @@ final class ServerCertificate {
     private static final AsyncLogger LOG = AsyncLogger.of(ServerCertificate.class);
 
     /**
-     * The maximum number of host names and addresses in the certificate; further names are ignored. In practice, only
-     * loopback addresses can fill the certificate, because a machine has few other addresses.
+     * The maximum number of host names and addresses in the certificate; further names are ignored. Each local address
+     * on which a client connects is added to the certificate. In practice, the limit is reached only if clients connect
+     * on many different loopback addresses, because a machine has few other addresses.
      */
     private static final int MAX_NAMES = 64;
 

@@ -148,8 +148,8 @@ public final class Mailer {
             List<SMTPAddressFailedException> refused = chain(e).filter(SMTPAddressFailedException.class::isInstance)
                     .map(SMTPAddressFailedException.class::cast)
                     .toList();
-            // Check that every recipient that was not rejected has received the email. The server may reject one
-            // recipient, and then reject the message itself for all the others.
+            // Throw unless each recipient has either received the email or was rejected individually. For example, the
+            // server may reject one recipient, and then reject the message itself for all the others.
             int accepted = e.getValidSentAddresses() == null ? 0 : e.getValidSentAddresses().length;
             if (refused.isEmpty() || accepted + refused.size() < recipients.size()) {
                 // Include the chained messages, because the exception's own message is only "Invalid Addresses".

@@ -17,8 +17,8 @@ public final class Webhook {
     private static final int MAX_RESPONSE_BYTES = 4_096;
     private static final int MAX_SHOWN = 200;
     /**
-     * The longest {@code Retry-After} delay that is honored. It is shorter than the time for which resolved alerts are
-     * kept for delivery.
+     * The longest {@code Retry-After} delay that is honored. Resolved alerts are kept for delivery only for a limited
+     * time, and this delay is shorter than that time.
      */
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(10);
 

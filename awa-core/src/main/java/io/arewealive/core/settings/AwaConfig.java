@@ -96,10 +96,7 @@ public record AwaConfig(
             join = List.copyOf(join);
         }
 
-        /**
-         * Returns true if the nodes in {@code awa.join} bootstrap the cluster together. This node is then one of those
-         * nodes.
-         */
+        /** Returns true if this node and the other nodes in {@code awa.join} bootstrap the cluster together. */
         public boolean bootstrapsTogether() {
             return bootstrap == Bootstrap.SEEDS || discovery.expectedInstances().isPresent();
         }

@@ -73,8 +73,8 @@ public final class ClusterSettings {
     }
 
     /**
-     * Returns the locally configured settings that the cluster overrides with a different value, each mapped to its
-     * effective value.
+     * Returns the settings for which the cluster's value differs from the value in this node's own configuration. Each
+     * key is mapped to the effective value, which overrides the node's value.
      */
     public static Map<String, String> overridden(AwaConfig own, Map<String, String> cluster) {
         AwaConfig counts = apply(own, cluster);

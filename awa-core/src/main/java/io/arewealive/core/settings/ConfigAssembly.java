@@ -86,10 +86,11 @@ final class ConfigAssembly {
         values.get(
                 Keys.MASTER,
                 Origins.DEFAULT,
-                surroundings.standalone()); // false if embedded: such a node does only what its application requests
+                surroundings.standalone()); // default false if embedded: the application must request all work
         int voters = values.get(Keys.MAX_VOTERS);
         Catalogue.all().stream()
-                .filter(spec -> spec.defaultText().isPresent()) // fixed defaults go last, so that computed ones win
+                // Apply the fixed defaults last, so that the defaults computed above take precedence.
+                .filter(spec -> spec.defaultText().isPresent())
                 .forEach(values::get);
         new SettingRules(values, surroundings).check(identity, start, network, security, place, liveness);
         return new AwaConfig(

@@ -43,8 +43,8 @@ public record DefaultDirectory(Path path) {
         try {
             Files.writeString(root().resolve(".gitignore"), "*\n", StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
-            // Ignore the failure. Either the file already exists, or its directory is read-only. The second case occurs
-            // if only this node's own subdirectory is writable, as with a mounted volume.
+            // Ignore the failure. Either the file already exists, or its directory is read-only. For example, a mounted
+            // volume may make only this node's own subdirectory writable.
         }
     }
 

@@ -59,7 +59,8 @@ public record HeapCheck(long maxHeapBytes) {
         long wanted;
         try {
             wanted = Units.size(text);
-        } catch (IllegalArgumentException e) { // a newer version wrote and validated this value
+        } catch (IllegalArgumentException e) {
+            // Skip the check. A newer version wrote this value, and has validated it.
             return Optional.empty();
         }
         if (requiredHeapBytes(wanted) <= maxHeapBytes) {

@@ -34,8 +34,8 @@ final class QuotedCommands {
     }
 
     /**
-     * Returns true if the command has several words and its first word contains no variable or command substitution. A
-     * variable or substitution may expand to a path with spaces, so quotes around such a command may be needed.
+     * Returns true if the command has several words. Returns false if the first word contains a variable or a command
+     * substitution. Such a word may expand to a path with spaces, and then the quotes around the command are needed.
      */
     private static boolean hasArguments(String command) {
         return command.matches("[^\\s$`]+\\s.*");

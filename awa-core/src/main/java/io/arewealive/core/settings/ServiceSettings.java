@@ -150,7 +150,8 @@ public record ServiceSettings(String family, String name, Map<String, String> se
                     .isPresent();
             if (isShared) {
                 sum.update((part + "=" + text + "\n").getBytes(UTF_8));
-            } else if (part.equals("replication")) { // omit the value: each node needs a command, but it may differ
+            } else if (part.equals("replication")) {
+                // Include only the setting's name. Each node needs a replication command, but the commands may differ.
                 sum.update(part.getBytes(UTF_8));
             }
         });
@@ -269,10 +270,14 @@ public record ServiceSettings(String family, String name, Map<String, String> se
         return List.of(find("kind").or(() -> find("probe")), find("cluster"));
     }
 
-    /** Returns the names of the configured settings that have an effect only if the probe reads them. */
+    /**
+     * Returns the names of the configured settings that only a probe can use. If the probe does not read such a
+     * setting, the setting has no effect.
+     */
     private List<String> ofProbe() {
         return settings.keySet().stream()
-                .filter(part -> !(isRedis() && List.of("user", "password").contains(part))) // replication reads these
+                // Skip the Redis user and password, which the replication code reads too.
+                .filter(part -> !(isRedis() && List.of("user", "password").contains(part)))
                 .filter(part -> !(part.equals("port") && changesRoles()))
                 .filter(part -> !ServiceKeys.isGeneral(part)
                         && !(family.equals(InstanceKeys.INSTANCES)

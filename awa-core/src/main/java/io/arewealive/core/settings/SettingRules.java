@@ -82,8 +82,8 @@ final class SettingRules {
     }
 
     /**
-     * Returns text that suggests storing the keys in the database, to be appended to the advice to set a keystore.
-     * Returns an empty string if the node does not use database discovery.
+     * Returns a suffix for error messages that ask for a keystore. The suffix suggests storing the keys in the database
+     * instead. Returns an empty string if the node does not use database discovery.
      */
     private static String otherKeySource(Start start) {
         return start.discovery().database()

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * Management interface settings that can be set for all nodes at once. A shared value is stored in the replicated log,
- * encrypted if it is secret, and overrides each node's own value. Unlike with {@link ClusterSettings}, a node's own
- * value applies as long as the cluster has no value.
+ * encrypted if it is secret, and overrides each node's own value. If the cluster has no value for a shared setting,
+ * each node uses its own value. In contrast, {@link ClusterSettings} are always the same on all nodes.
  */
 public final class SharedSettings {
 

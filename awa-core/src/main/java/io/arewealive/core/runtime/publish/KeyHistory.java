@@ -28,7 +28,10 @@ public final class KeyHistory {
     private long floor;
     private long last;
 
-    /** The highest revision that a restore has rolled back, as happens in a new epoch. */
+    /**
+     * The highest revision that the history had reached before any restore. A restore can move the revision back, as
+     * happens in a new epoch. Revisions above {@link #last} and up to this value were then rolled back.
+     */
     private long revokedUpTo;
 
     private final AtomicLong restores = new AtomicLong();
@@ -41,9 +44,10 @@ public final class KeyHistory {
     /**
      * Sets a callback for changes of AWA's own keys. The callback runs on the loop thread, and must return immediately.
      *
-     * <p>Changes of lock keys do not trigger the callback, because no failover rule reacts to them. However, the
-     * callback also runs after every few thousand changes of other keys, so that the listener reads the history before
-     * older changes are dropped from it.
+     * <p>Changes of lock keys do not trigger the callback, because no failover rule reacts to them.
+     *
+     * <p>The callback also runs once every few thousand revisions, whichever keys have changed. This lets the listener
+     * read the history before older changes are dropped from it.
      */
     public void setOwnKeyListener(Runnable call) {
         ownKeyListener = call;

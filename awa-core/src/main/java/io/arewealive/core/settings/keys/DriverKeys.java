@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of hooks, which the code calls drivers. */
+/** The settings of hooks. In the code, a hook is called a driver. */
 public final class DriverKeys {
 
     public static final String DRIVERS = "awa.hooks.";

@@ -20,7 +20,9 @@ public final class FormerNames {
             new Renamed("awa.drivers", "awa.hooks"),
             new Renamed("awa.instances", "awa.machines"));
 
-    /** The renamed last parts of service keys. Checks have fields with the same names. */
+    /**
+     * The renamed service settings, each given by the last part of its key. The fields of checks use the same names.
+     */
     private static final List<Renamed> PARTS = List.of(new Renamed("least", "min"), new Renamed("most", "max"));
 
     private FormerNames() {}
@@ -35,7 +37,10 @@ public final class FormerNames {
         return rename(key, Renamed::current, Renamed::former);
     }
 
-    /** Returns the former name of the last part of a service's key. */
+    /**
+     * Returns the former name of a service setting, such as {@code least} for {@code min}. Both names are the last part
+     * of the key. A name that was not renamed is returned unchanged.
+     */
     public static String formerPart(String part) {
         return PARTS.stream()
                 .filter(each -> each.current().equals(part))

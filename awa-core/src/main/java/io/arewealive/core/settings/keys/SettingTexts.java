@@ -76,7 +76,7 @@ public final class SettingTexts {
 
     private static Setting setting(KeySpec<?> spec, String key, SettingValues.Value value) {
         boolean mayContainSecret =
-                value.hidden() && spec.type().free(); // such as a shell command with a password from a file
+                value.hidden() && spec.type().free(); // for example, a shell command may contain a password from a file
         String shown = spec.secret() || mayContainSecret ? Masking.MASK : Masking.inUrl(value.text());
         return new Setting(
                 value.hasFormerName() ? FormerNames.former(key) : key,

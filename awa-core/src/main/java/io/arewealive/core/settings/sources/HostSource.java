@@ -52,7 +52,10 @@ record HostSource(String name, Map<String, List<String>> values, List<String> ot
         return new EnvironmentSettings(texts, this::origin, problems).read();
     }
 
-    /** Returns the settings whose keys have the form {@code awa.node.name}, or a hierarchical equivalent. */
+    /**
+     * Returns the settings whose keys have the form {@code awa.node.name}. The notations of hierarchical
+     * configurations, such as {@code awa/node/name} and {@code awa.node[@name]}, are converted to that form.
+     */
     SettingsLayer dottedKeys(ConfigProblems problems) {
         Map<String, List<String>> byKey = new TreeMap<>();
         Map<String, String> origins = new TreeMap<>();
@@ -85,9 +88,10 @@ record HostSource(String name, Map<String, List<String>> values, List<String> ot
     }
 
     /**
-     * Returns the values of a key as a single string. Multiple values are joined only for a list setting, and are an
-     * error for any other setting: a list delimiter may have split a password or a command, and joining the parts would
-     * not restore the spaces.
+     * Returns the values of a key as a single string. Multiple values are joined for a list setting.
+     *
+     * <p>For any other setting, multiple values are an error. A list delimiter may have split a password or a command
+     * into these values. Joining the values again would not restore the spaces around the delimiter.
      */
     private static String text(String key, String origin, List<String> all, ConfigProblems problems) {
         if (all.size() > 1 && Catalogue.find(key).isPresent()) {

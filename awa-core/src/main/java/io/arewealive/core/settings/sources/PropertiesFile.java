@@ -104,9 +104,10 @@ final class PropertiesFile {
     /**
      * Returns true if a key is set more than once, and adds a warning in that case. The caller then ignores the key.
      *
-     * <p>This method is called only for keys that the file sets solely in alternative spellings, such as
-     * {@code AWA_NODE_NAME} for {@code awa.node.name}. Earlier versions ignored such lines, so an existing file may
-     * contain duplicates. A duplicate causes a warning instead of an error, so that such a file remains valid.
+     * <p>This method applies only if the file uses alternative spellings of the key and never the standard spelling.
+     * For example, the file sets {@code AWA_NODE_NAME}, but not {@code awa.node.name}. Earlier versions ignored such
+     * lines, so an existing file may contain duplicates. A duplicate causes a warning instead of an error, so that such
+     * a file remains valid.
      */
     private boolean isAmbiguous(String key, Map<String, List<String>> texts, Map<String, String> places) {
         boolean isRepeated = texts.getOrDefault(key, List.of()).size() > 1;
@@ -189,7 +190,11 @@ final class PropertiesFile {
             return byKey.containsKey(key);
         }
 
-        /** Returns {@code :LINE} for the occurrence of a key with the given index, to be appended to the file name. */
+        /**
+         * Returns {@code :LINE}, to be appended to the file name.
+         *
+         * @param value which occurrence of the key to locate, starting at 0
+         */
         String suffix(String key, int value) {
             List<Integer> all = byKey.getOrDefault(key, List.of());
             return value < all.size() ? ":" + all.get(value) : suffix(key);

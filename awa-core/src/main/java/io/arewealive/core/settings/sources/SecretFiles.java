@@ -30,7 +30,10 @@ public final class SecretFiles {
 
     private final Map<Path, Use> files = new LinkedHashMap<>();
 
-    /** The key and origin of the secret setting that refers to a file or is defined in the file. */
+    /**
+     * The key and origin of the secret setting whose value a file contains. The setting either refers to the file or is
+     * defined in the file.
+     */
     private record Use(String key, String origin) {}
 
     public void add(String key, String origin, Path file) {

@@ -43,8 +43,8 @@ final class Variables {
     /**
      * Returns the text with all variables replaced.
      *
-     * @param secret whether the text is a secret; if so, error messages omit names that may be part of the secret and
-     *     only look like a variable
+     * @param secret whether the text is a secret. A secret may contain characters that only look like {@code ${KEY}},
+     *     so error messages then omit the names of such variables
      * @throws IllegalArgumentException if a variable cannot be replaced; the message gives the variable and the reason
      */
     String replace(String text, boolean secret) {
@@ -123,7 +123,8 @@ final class Variables {
 
         /**
          * True if the variable refers to a file, an environment variable or a system property. Messages may show the
-         * name of such a variable, because the name cannot be a fragment of a secret.
+         * name of such a variable, even in a secret value. Its prefix, such as {@code env:}, shows that the text is a
+         * real variable, and not a part of the secret that only looks like one.
          */
         private final boolean isExternal;
 

@@ -39,8 +39,8 @@ final class Database {
      * @param source provides the connections
      * @param prefix the prefix of all table names
      * @param platform EclipseLink's name for the type of database; {@code Auto} to detect it
-     * @param firstError returns the first error that the database has logged, without throwing an exception, since it
-     *     was opened
+     * @param firstError returns the first error that the database has logged since it was opened. HSQLDB logs some
+     *     errors without throwing an exception
      */
     Database(DataSource source, String prefix, String platform, Supplier<Optional<String>> firstError) {
         this.source = source;
@@ -52,8 +52,8 @@ final class Database {
     }
 
     /**
-     * Returns the EclipseLink settings. They include every setting that the host application's system properties could
-     * otherwise change.
+     * Returns the EclipseLink settings. EclipseLink falls back to system properties for settings that are not given.
+     * This method sets each such setting explicitly, so that the host application's system properties cannot change it.
      */
     private static Map<String, Object> settings(String name, DataSource source, String prefix, String platform) {
         Map<String, Object> settings = new HashMap<>();

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 /**
  * Verifies a database by reading all of it once, page by page, and throws {@link BadRow} at the first error.
  *
- * <p>This runs at every startup, even though the tables could be refilled from the log. Damaged files can send HSQLDB
- * into an endless loop, and the inspection, unlike normal reads and writes, runs on a thread that can be abandoned.
+ * <p>The inspection runs at every startup, even though the tables could be refilled from the log. The reason is that
+ * damaged files can send HSQLDB into an endless loop. The inspection's thread can be abandoned in that case, whereas a
+ * normal read or write would hang forever.
  *
  * <p>The inspection checks these conditions:
  * <ol>

@@ -98,7 +98,8 @@ final class FileBackend implements StoreBackend {
         try {
             if (cannotClose) {
                 keepDamaged();
-                return open(next, false); // the next startup renames db.new to db
+                // Keep using db.new, because HSQLDB still occupies the path db. The next startup renames db.new to db.
+                return open(next, false);
             }
             if (keep) {
                 keepDamaged();

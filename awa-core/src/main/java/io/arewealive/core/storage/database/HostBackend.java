@@ -31,7 +31,10 @@ final class HostBackend implements StoreBackend {
         return new Opened(database(), fresh);
     }
 
-    /** Drops and recreates the current tables, because each node has only one set of tables in the host's database. */
+    /**
+     * Drops and recreates this node's tables. New tables cannot be created next to the current tables, because each
+     * node has only one set of tables in the host's database.
+     */
     @Override
     public Database createNew() throws SQLException {
         withTables(connection -> {

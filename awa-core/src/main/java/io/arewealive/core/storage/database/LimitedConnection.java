@@ -23,7 +23,8 @@ public final class LimitedConnection implements AutoCloseable {
 
     /**
      * A suffix for PostgreSQL writes that enables warnings and synchronous commit, in case the session has turned them
-     * off. The settings last only for the transaction, so they do not affect other users of the connection.
+     * off. Warnings are needed because PostgreSQL reports a write that the standby has not confirmed only as a warning.
+     * The settings last only for the transaction, so they do not affect other users of the connection.
      */
     private static final String DURABLY = " RETURNING set_config('client_min_messages', 'warning', true),"
             + " CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'local', true) END";
@@ -155,8 +156,9 @@ public final class LimitedConnection implements AutoCloseable {
 
     /**
      * Returns true if the warning reports a canceled wait for synchronous replication. This warning has no specific SQL
-     * state and its text may be translated, so the method prefers the name of the server routine, which the standard
-     * PostgreSQL driver exposes.
+     * state, and its text may be translated. The method therefore checks the name of the server routine that issued the
+     * warning. The standard PostgreSQL driver exposes that name. With a driver that does not, the method checks the
+     * English text instead.
      */
     private static boolean isOfReplication(SQLWarning warning) {
         try {

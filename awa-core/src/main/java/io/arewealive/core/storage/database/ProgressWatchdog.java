@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Runs a task on a separate thread, and abandons the task if it makes no progress for too long. This is needed because
  * damaged database files can cause an endless loop.
  *
- * <p>The task signals progress by calling {@link #heartbeat}. Once the task is abandoned, that call throws, so that a
- * task that is still able to call the method terminates.
+ * <p>The task signals progress by calling {@link #heartbeat}. If the task has been abandoned, its next heartbeat throws
+ * an exception, which terminates the task.
  */
 final class ProgressWatchdog {
 

@@ -13,7 +13,8 @@ import java.util.Locale;
  * Checks that a table has its primary key. The key is missing during a PostgreSQL restore, which loads the rows first
  * and adds the key afterward. The restore would fail if AWA inserted duplicate keys in the meantime.
  *
- * @param columns the key columns; any unique index that includes the last column is accepted
+ * @param columns the columns of the primary key. The check passes if any unique index includes the last of these
+ *     columns
  */
 public record UniqueKey(TableName table, List<String> columns) {
     private static final String UNDEFINED_TABLE = "42P01";

@@ -157,7 +157,10 @@ final class WriteTransaction {
         totals = totals.with(stream, checksum, totals.last(stream));
     }
 
-    /** Records the floor, and deletes at most {@link #MAX_TRIMMED_CHANGES} changes at or below the floor. */
+    /**
+     * Deletes old changes up to and including the version {@code floor}, and records {@code floor} in the totals. One
+     * call deletes at most {@link #MAX_TRIMMED_CHANGES} changes.
+     */
     private void trim(long floor) {
         long upTo = Math.min(floor, totals.first() + MAX_TRIMMED_CHANGES - 1);
         if (upTo >= totals.first()) {

@@ -10,16 +10,18 @@ record DiscoverySql(DatabaseProduct product, TableName table) {
             "SELECT CAST(? AS VARCHAR(128)), CAST(? AS VARCHAR(64)), CAST(? AS NUMERIC(18)), CAST(? AS VARCHAR(4000)) FROM dual";
 
     /**
-     * Returns the statement with which a node creates the table. On PostgreSQL, the fill factor leaves room for one
-     * more row in each page. An update of the log's head row then stays in the same page, and PostgreSQL writes only
-     * the changed part to its WAL.
+     * Returns the statement with which a node creates the table.
+     *
+     * <p>On PostgreSQL, the statement sets a fill factor that leaves room for one more row in each page. When the log's
+     * head row is updated, the new row version then fits in the same page. As a result, PostgreSQL writes only the
+     * changed part of the row to its WAL.
      */
     String createTable() {
         return "CREATE TABLE " + definition()
                 + switch (product) {
                     case POSTGRESQL -> " WITH (fillfactor = 70)";
                     case OTHER ->
-                        " /*! ENGINE=InnoDB */"; // The default engine of MySQL or MariaDB may not support transactions.
+                        " /*! ENGINE=InnoDB */"; // Force InnoDB: MySQL's or MariaDB's default may lack transactions.
                     case ORACLE, SQL_SERVER -> "";
                 };
     }
@@ -64,8 +66,9 @@ record DiscoverySql(DatabaseProduct product, TableName table) {
     }
 
     /**
-     * Returns the definition of the case-sensitive column {@code cluster_name}. SQL Server, MySQL and MariaDB ignore
-     * case by default. Only MySQL and MariaDB execute the collation inside the SQL comment.
+     * Returns the definition of the column {@code cluster_name}, which must be case-sensitive. SQL Server, MySQL and
+     * MariaDB ignore case by default, so they need a {@code COLLATE} clause. The clause for MySQL and MariaDB is inside
+     * a special SQL comment. These two databases execute that comment, and other databases ignore it.
      */
     private String nameColumn() {
         String collation = switch (product) {

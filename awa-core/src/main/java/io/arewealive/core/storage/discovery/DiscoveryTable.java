@@ -75,8 +75,8 @@ public final class DiscoveryTable {
      * Creates an instance.
      *
      * @param schema the schema of the table; empty for the default schema of the connections
-     * @param others detects clusters with the same name; updated after each call that submits changes, on the same
-     *     connection
+     * @param others the detector of other clusters with the same name. Each call that submits changes also updates the
+     *     detector, using the same connection
      */
     public DiscoveryTable(
             Connections database,

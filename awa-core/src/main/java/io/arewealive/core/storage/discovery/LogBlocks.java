@@ -56,8 +56,8 @@ record LogBlocks(LimitedConnection connection, TableName table, String cluster) 
             }
             insert.executeUpdate();
         } catch (SQLException e) {
-            // Ignore a duplicate key error only if the rows exist. Otherwise, the error may come from a trigger that
-            // writes to another table.
+            // Ignore a duplicate key error if the rows exist, because an earlier attempt has inserted them. If the rows
+            // do not exist, rethrow the error. It may come from a trigger that writes to another table.
             if (!SqlConflicts.isDuplicate(e)
                     || !exists(rows.get(rows.size() - 1).key())) {
                 throw e;

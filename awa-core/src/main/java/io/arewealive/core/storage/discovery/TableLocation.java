@@ -69,8 +69,10 @@ final class TableLocation {
     }
 
     /**
-     * Returns the schemas of the PostgreSQL discovery tables that are on the search path, or of the tables that are
-     * not, keyed by table OID.
+     * Finds PostgreSQL discovery tables, and returns the schema of each table, keyed by table OID.
+     *
+     * @param isVisible true to find the tables that are visible on the search path; false to find all other discovery
+     *     tables
      */
     private static Map<String, String> schemas(LimitedConnection connection, boolean isVisible) throws SQLException {
         Map<String, String> schemas = new TreeMap<>();

@@ -127,7 +127,9 @@ public final class DataDirectory implements AutoCloseable {
      */
     public synchronized void formCluster(UUID clusterId, Epoch epoch, SnapshotMeta meta, Bytes state) {
         try {
-            if (epoch.equals(file.identity().epoch())) { // the empty log of a new node is replaced
+            // A new node stays in its epoch, so its empty log is replaced. First record that there is no log.
+            // Otherwise, the next startup would report a missing log after a crash during the replacement.
+            if (epoch.equals(file.identity().epoch())) {
                 save(new IdentityFile(file.identity(), false));
             }
             Disk next = logDiskOf(epoch);
@@ -234,7 +236,8 @@ public final class DataDirectory implements AutoCloseable {
             logDisk.close();
         } finally {
             if (lock.isPresent()) {
-                lock.get().close(); // last, when nothing more is written
+                // Release the lock last, when this process can no longer write to the directory.
+                lock.get().close();
             }
         }
     }

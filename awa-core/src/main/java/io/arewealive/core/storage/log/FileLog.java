@@ -276,10 +276,10 @@ public final class FileLog implements AutoCloseable {
             work.run();
             failure = null;
         } catch (DamagedException e) {
-            failure = null; // only the data that was read is damaged
+            failure = null; // keep accepting writes, because only the data that was read is damaged
             throw e;
         } catch (AtomicFile.NotCreatedException e) {
-            failure = null; // only the new file is affected
+            failure = null; // keep accepting writes, because the existing files are unchanged
             throw new LogStalledException(disk.name() + ": " + operation + " waits: " + e.getMessage(), e);
         } catch (IOException e) {
             failure = disk.name() + ": " + operation + " failed: " + e

@@ -26,9 +26,13 @@ record IdentityFile(Identity identity, boolean hasLog) {
 
     static final String NAME = "identity";
     /**
-     * The newest format version. While the log is in its first {@link Epoch}, the file is written with version 1, so
-     * that older software can still use the data directory. Later epochs keep their log in another subdirectory. The
-     * file is then written with this version, so that older software refuses it.
+     * The newest format version. The version that is written depends on the log's {@link Epoch}:
+     *
+     * <ul>
+     *   <li>In the first epoch, version 1 is written, so that older software can still use the data directory.
+     *   <li>In later epochs, version 2 is written, so that older software refuses the file. These epochs keep their log
+     *       in another subdirectory.
+     * </ul>
      */
     static final int VERSION = 2;
 

@@ -16,7 +16,9 @@ final class LocalizedNames {
         for (String file : files) {
             String ascii = withAsciiDigits(file);
             boolean isOfLog = file.startsWith(LogRecovery.SEGMENT) || file.startsWith(SnapshotFile.PREFIX);
-            if (isOfLog && !files.contains(ascii)) { // skips correct names, and never replaces a file
+            // Rename only if no file has the ASCII name yet. This skips files whose names are already correct, and
+            // never replaces a file.
+            if (isOfLog && !files.contains(ascii)) {
                 disk.rename(file, ascii);
                 disk.forceDirectory();
             }

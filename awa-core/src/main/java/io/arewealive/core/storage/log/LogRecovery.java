@@ -41,8 +41,9 @@ record LogRecovery(
         /**
          * Rewrites a segment, omitting any partial batch that a crash left behind.
          *
-         * <p>The last segment is rewritten at every startup, even without a partial batch. A sync may have failed in
-         * the previous run, so the segment's data may exist only in the operating system's page cache.
+         * <p>The last segment is rewritten at every startup, even without a partial batch. The rewrite makes sure that
+         * the segment is durable. If a sync failed in the previous run, the segment's data may exist only in the
+         * operating system's page cache.
          */
         record Rewrite(SegmentHeader segment, Bytes contents) implements Repair {}
 
@@ -120,8 +121,9 @@ record LogRecovery(
             if (isVoid) {
                 repairs.add(new Repair.Reset(snapshotIndex));
             }
-            // Delete older snapshots last, after the segment rewrite. The file name of the newest snapshot is certain
-            // to be durable only after the rewrite, so the older snapshots may be needed until then.
+            // Delete older snapshots last, after the segment rewrite. The rewrite syncs the directory, which makes the
+            // file name of the newest snapshot durable. Until then, a crash could lose the newest snapshot, and an
+            // older snapshot would be needed.
             deleteAll(file ->
                     file.startsWith(SnapshotFile.PREFIX) && file.compareTo(SnapshotFile.nameOf(snapshotIndex)) < 0);
             RecoveredState recovered = new RecoveredState(
@@ -201,8 +203,8 @@ record LogRecovery(
                         disk.name(), -1, segmentName(last.scan().header().number() + 1) + " is missing");
             }
             repairs.add(last.rewrite());
-            // Seal the previous segment, which marks that the log continues in the next segment, only after the next
-            // segment is durable. A normal rollover uses the same order.
+            // Seal the previous segment only after the last segment is durable, because the seal declares that the log
+            // continues in the last segment. A normal rollover uses the same order.
             seal.ifPresent(repairs::add);
             end = last.scan().end();
         }

@@ -9,9 +9,16 @@ import java.util.function.LongSupplier;
 /**
  * Manages the segment files: appends batches to the last segment, and deletes the oldest segments.
  *
- * <p>At a rollover, the next file is created under a temporary name, filled with zeros, synced and renamed, and the
- * directory is synced. The old file is then sealed and synced, and only after that does the next file receive batches.
- * Recovery can therefore detect any missing file, even the last file, and a batch never changes the length of a file.
+ * <p>A rollover to the next segment has these steps:
+ * <ol>
+ *   <li>The next file is created under a temporary name, filled with zeros, synced and renamed. Then the
+ *       directory is synced.
+ *   <li>The old file is sealed and synced. The seal declares that the next file exists.
+ *   <li>The next file receives batches.
+ * </ol>
+ *
+ * <p>Because of the seal, recovery can detect any missing file, even the last file. Because files are filled with zeros
+ * in advance, a batch never changes the length of a file.
  */
 final class Segments {
 

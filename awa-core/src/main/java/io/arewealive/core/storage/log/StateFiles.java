@@ -128,9 +128,9 @@ public final class StateFiles {
      * Marks this directory so that no node can start in it again. Used for an old copy of a data directory, which lacks
      * votes or entries that the node has acknowledged.
      *
-     * <p>An old copy is recognized by its outdated incarnation number, which counts the node's startups. Checking that
-     * number at each startup would not be enough: each startup increments the number, so the copy would appear current
-     * after a few more startups.
+     * <p>An old copy is recognized by its outdated incarnation number, which counts the node's startups. Each startup
+     * of the copy increments that number too. Without a permanent mark, the copy would therefore appear current after a
+     * few more startups.
      */
     public void markOutdated(String message) {
         synchronized (monitor) {

@@ -4,7 +4,7 @@ package io.arewealive.core.storage.pool;
 public enum Dependence {
     /** Nothing is at stake: there is no work, or the quorum does not need this node's connection. */
     NONE,
-    /** Work is registered and may start at any time. */
+    /** This node has a job or is a candidate for a leadership, so work may start at any time. */
     WORK,
     /** Leases are currently held. */
     LEASES

@@ -91,7 +91,10 @@ record HikariPool(Class<?> type, Object config, Object pool) {
         return (int) get(type, config, "getMaximumPoolSize").orElse(Integer.MAX_VALUE);
     }
 
-    /** Returns true if the pool {@link #needsToGrow} or is below its minimum size, even if no thread is waiting yet. */
+    /**
+     * Returns true if {@link #needsToGrow} is true, or if the pool is below its minimum size. The second case applies
+     * even if no thread is waiting yet.
+     */
     boolean lacksConnections() {
         return needsToGrow()
                 || count("getTotalConnections")

@@ -31,16 +31,19 @@ public final class HostConnections implements Connections, AutoCloseable {
     public static final Duration LIFETIME = Duration.ofSeconds(30);
 
     /**
-     * How long a request waits for the pool before it takes the dedicated connection instead, if that connection is
-     * available. This wait does not endanger leader tasks, because they are paused only after a far longer database
-     * delay.
+     * How long a request waits for the pool. After this time, the request takes the dedicated connection instead, if
+     * that connection is available. A database delay can pause leader tasks, but only if the delay is far longer than
+     * this wait.
      */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
     /**
-     * The network timeout for borrowed connections that cannot be evicted from their pool. The timeout is long because
-     * it closes the connection, and such a pool might hand out the closed connection again. The caller stops waiting
-     * for a slow request earlier, but the request's connection stays open until this timeout.
+     * The network timeout for borrowed connections that cannot be evicted from their pool. When a network timeout
+     * expires, the driver closes the connection, and such a pool might then hand out the closed connection again. A
+     * long timeout makes that less likely.
+     *
+     * <p>The caller does not wait this long for a slow request. Only the request's connection stays open until this
+     * timeout.
      */
     private static final Duration TIMEOUT_WITHOUT_EVICTION = Duration.ofSeconds(30);
 
@@ -64,8 +67,8 @@ public final class HostConnections implements Connections, AutoCloseable {
      * The options that determine how connections are obtained.
      *
      * @param subject the subject of the reported problems
-     * @param isNeeded true if the quorum may depend on the next request. Otherwise the node borrows connections, unless
-     *     the pool is exhausted
+     * @param isNeeded returns true if the quorum may depend on the next request, so that the node needs a dedicated
+     *     connection. While it returns false, the node requests a dedicated connection only if the pool is exhausted
      * @param masking removes secrets from a message
      */
     public record Options(
@@ -163,16 +166,17 @@ public final class HostConnections implements Connections, AutoCloseable {
             demand(found.get());
         }
         if (pool.allowsSuspension() && !poolWouldWait && !isLate) {
-            // Borrow from the pool instead, because the dedicated connection may point to the wrong database. The pool
-            // may have been suspended and switched to another database so quickly that this node did not notice.
+            // Borrow the pool's idle connection instead. A suspended pool can be switched to another database and
+            // resumed so quickly that this node does not notice. The dedicated connection would then still point to the
+            // previous database.
             return Optional.empty();
         }
         try {
             Optional<LimitedConnection> taken = own.take(poolWouldWait && !isLate);
             Optional<SQLException> down = own.outage();
             if (taken.isEmpty() && poolWouldWait && !isLate && down.isPresent() && wantsOwn(pool)) {
-                // The database is down, so fail now instead of borrowing. A wait in the pool's queue would continue
-                // even after the database is back.
+                // The database is down, so fail now instead of borrowing. A request in the pool's queue would keep
+                // waiting even after the database is back.
                 throw new SQLException(down.get().getMessage(), down.get().getSQLState(), down.get());
             }
             return taken.map(connection -> new Taken(connection, Optional.of(own)));
@@ -257,7 +261,7 @@ public final class HostConnections implements Connections, AutoCloseable {
                 demand(from);
             }
         } catch (SQLException | AbstractMethodError e) {
-            // this node continues to borrow
+            // The session settings could not be read, so this node continues to borrow connections.
         }
     }
 
@@ -278,9 +282,11 @@ public final class HostConnections implements Connections, AutoCloseable {
     }
 
     /**
-     * Returns the current pool with its dedicated connection. If the pool has changed, closes the previous dedicated
-     * connection and replaces it if possible. The pool counts as changed when the data source routes to another pool,
-     * replaces its pool, suspends its pool, or is closed.
+     * Returns the current pool with its dedicated connection; empty if there is no usable pool.
+     *
+     * <p>If the pool has changed, this method closes the previous pool's dedicated connection. The new pool, if there
+     * is one, gets its own dedicated connection. The pool counts as changed when the data source routes to another
+     * pool, replaces its pool, suspends its pool, or is closed.
      */
     private Optional<Derived> derive() {
         Optional<HikariPool> pool = currentPool().filter(each -> !each.isSuspended());

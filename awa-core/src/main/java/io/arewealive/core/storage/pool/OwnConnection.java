@@ -30,7 +30,10 @@ final class OwnConnection implements AutoCloseable {
     private static final Duration MIN_RECONNECT_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_RECONNECT_PAUSE = Duration.ofSeconds(2);
 
-    /** The pause between two reconnect attempts is the duration of the outage so far, divided by this number. */
+    /**
+     * Determines the pause between two reconnect attempts, which is the duration of the outage so far divided by this
+     * number. For example, the pause is 1 s after an outage of 20 s.
+     */
     private static final int OUTAGE_PER_PAUSE = 20;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
@@ -64,8 +67,8 @@ final class OwnConnection implements AutoCloseable {
     private Optional<SQLException> limit = Optional.empty();
 
     /**
-     * The time of the last change of the connection: it was taken, released or replaced. The start of a login also
-     * counts as a change if no connection was open.
+     * When the connection was last taken, released or replaced. While no connection is open, the start of a login also
+     * updates this time.
      */
     private long changedNanos;
 
@@ -84,8 +87,9 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Signals that the dedicated connection is needed, and starts the thread that opens the connection. If the thread
-     * is already running, the signal makes the thread renew the connection once more instead of exiting.
+     * Signals that the dedicated connection is needed, and starts the connection thread if that thread is not running.
+     * The thread exits if there was no such signal since the last renewal. Each signal therefore keeps the connection
+     * open for one more renewal.
      */
     synchronized void demand() {
         isDemanded = true;
@@ -138,14 +142,18 @@ final class OwnConnection implements AutoCloseable {
 
     /**
      * Returns true if the dedicated connection may be closed to free a slot when the database is at its connection
-     * limit.
+     * limit. That is allowed in three cases:
      *
-     * <p>If the pool has an idle connection, this node can borrow instead. The result is then true in two cases: no
-     * work depends on this node having a connection, or the pool of some instance is known to lack a connection. In all
-     * other cases this node keeps the dedicated connection, because any database client could take the freed slot.
+     * <ul>
+     *   <li>The pool has an idle connection that this node can borrow instead, and no work depends on this node having
+     *       a connection.
+     *   <li>The pool has an idle connection, and the pool of some instance is known to lack a connection.
+     *   <li>The pool has no idle connection, the local application is waiting for the pool to grow, and no lease
+     *       depends on this node having a connection.
+     * </ul>
      *
-     * <p>If the pool has no idle connection, two conditions must both hold: the local application is waiting for its
-     * pool to grow, and no lease depends on this node having a connection.
+     * <p>In all other cases this node keeps the dedicated connection, because any database client could take the freed
+     * slot.
      */
     private synchronized boolean mayGiveWay() {
         if (pool.hasIdleConnection()) {
@@ -200,7 +208,7 @@ final class OwnConnection implements AutoCloseable {
         taken.close();
     }
 
-    /** Replaces a connection without waiting for its {@link #release}. */
+    /** Stops using a taken connection and starts to open a new connection, without waiting for {@link #release}. */
     synchronized void retire(LimitedConnection taken) {
         if (current.equals(Optional.of(taken))) {
             current = Optional.empty();
@@ -210,11 +218,15 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns the login failure that revealed that the database is at its connection limit, if there was such a
+     * Returns the login failure that revealed that the database is at its connection limit; empty if there was no such
      * failure.
      *
-     * <p>The result is empty while the limit does no harm. That is the case when all of these conditions hold: the
-     * dedicated connection is open, work depends on the dedicated connection, and no pool has lacked a connection.
+     * <p>The result is also empty while the limit does no harm, which requires all of these conditions:
+     * <ul>
+     *   <li>The dedicated connection is open.
+     *   <li>Work depends on the dedicated connection.
+     *   <li>No pool has lacked a connection.
+     * </ul>
      */
     synchronized Optional<SQLException> limit() {
         if (limit.isPresent() && (isContended || current.isEmpty() || dependence.get() == Dependence.NONE)) {
@@ -259,8 +271,8 @@ final class OwnConnection implements AutoCloseable {
                 return lifetime;
             }
             if (kind == LoginFailure.UNREACHABLE && dependence.get() == Dependence.NONE) {
-                // Close the old connection too, because the login may have failed while a connection pooler is being
-                // paused. Such a pooler accepts no logins, and waits for the old connection to close.
+                // Close the old connection too, in case a connection pooler is being paused. Such a pooler accepts no
+                // logins, and cannot finish pausing until the old connection is closed.
                 replace(Optional.empty()).ifPresent(LimitedConnection::discard);
             }
             return failed(cause, kind == LoginFailure.UNREACHABLE);
@@ -268,9 +280,11 @@ final class OwnConnection implements AutoCloseable {
     }
 
     /**
-     * Returns true if a newly opened connection must be renewed immediately, to test whether the database has a
-     * connection to spare. That is the case if the database was at its connection limit and {@link #mayGiveWay} is
-     * true. The connection stays open only if that renewal succeeds.
+     * Returns true if a newly opened connection must be renewed immediately. That is the case if the database was at
+     * its connection limit and {@link #mayGiveWay} is true.
+     *
+     * <p>The renewal tests whether the database has a connection to spare, because a renewal briefly needs two
+     * connections. If the limit makes the renewal fail, the newly opened connection is closed again.
      */
     private synchronized boolean isOnTrial() {
         return limit.isPresent() && mayGiveWay();

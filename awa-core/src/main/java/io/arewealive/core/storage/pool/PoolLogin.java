@@ -34,7 +34,8 @@ final class PoolLogin {
             if (LoginFailure.of(e) == LoginFailure.UNREACHABLE) {
                 unused = Optional.of(fetched);
             } else if (earlier.isPresent()) {
-                return connect(); // the credentials may have changed during the outage
+                // Retry with fresh credentials, because the reused credentials may have changed during the outage.
+                return connect();
             }
             throw e;
         }

@@ -23,8 +23,8 @@ final class PoolWaits {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
 
     /**
-     * A wait for a connection counts as slow from this duration on. With the default profile, a slightly longer wait
-     * pauses leader tasks.
+     * The shortest wait for a connection that counts as slow. With the default profile, leader tasks are paused if a
+     * wait takes slightly longer than this.
      */
     private static final long SLOW_NANOS = Duration.ofMillis(750).toNanos();
 

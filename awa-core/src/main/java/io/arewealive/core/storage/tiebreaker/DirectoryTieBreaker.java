@@ -27,9 +27,11 @@ import java.util.stream.Stream;
 final class DirectoryTieBreaker implements TieBreaker {
 
     /**
-     * The number of record files that are kept. If a node misses more records than this while it is offline, the file
-     * with the next number that the node expects has already been deleted. The node still detects that it is behind,
-     * because it checks the number of the newest file.
+     * The number of record files that are kept; older files are deleted.
+     *
+     * <p>A node that was offline may have missed more records than this. The number that the node wants to write next
+     * is then free again, so creating the link would succeed. {@link #write} still detects that the node is behind,
+     * because it also checks the number of the newest file.
      */
     private static final int MAX_RECORDS = 1_000;
 
