@@ -9,9 +9,9 @@ import javax.management.remote.JMXServiceURL;
  * @param url {@code service:jmx:…}, or {@code host:port} for a connector behind an RMI registry
  * @param user the user name; empty for a connector without authentication
  * @param password the password of the user
- * @param tls whether the RMI registry uses TLS. A registry without TLS is then rejected, and the JVM determines which
- *     certificates are trusted ({@code javax.net.ssl.trustStore}, or its default {@code SSLContext}), because the JDK's
- *     RMI sockets support no other setting
+ * @param tls whether the RMI registry uses TLS. If true, a registry without TLS is rejected. The trusted certificates
+ *     come from the JVM: from {@code javax.net.ssl.trustStore}, or from the default {@code SSLContext}. The JDK's RMI
+ *     sockets support no other setting
  */
 public record RemoteServer(String url, String user, String password, boolean tls) {
 

@@ -82,7 +82,7 @@ final class AgentView implements AutoCloseable {
                         Notifier.open(context, new Notifier.Source(mib, views), sender, settings.receivers()));
             }
         } catch (RuntimeException | Error e) {
-            close(); // otherwise the agent would outlive its node
+            close(); // leave the agent, which would otherwise stay open after the node has failed to start
             throw e;
         }
     }

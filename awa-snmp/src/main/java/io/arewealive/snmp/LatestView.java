@@ -33,7 +33,7 @@ final class LatestView implements Supplier<View> {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // only publishing replaces the status object, and equals is slow
+    @SuppressWarnings("ReferenceEquality") // equals is slow, and the status is a new object only when published
     public View get() {
         var status = awa.status();
         View previous = last;

@@ -20,7 +20,7 @@ final class LatestStatus implements Supplier<StatusView> {
 
     @Override
     @SuppressWarnings(
-            "ReferenceEquality") // the published status remains the same object until the next one is published
+            "ReferenceEquality") // identity is enough, because only publishing a new status replaces the object
     public StatusView get() {
         var status = awa.status();
         var view = last;

@@ -62,6 +62,7 @@ record Form<V, O>(
     /** Converts open data back to a value; empty if the data stands for an unknown value or has the wrong type. */
     @SuppressWarnings("unchecked") // the type has been checked
     Optional<Object> read(Object shown, boolean mayMiss) {
+        // Only kinds that have an unknownHint can be unknown. Flags have none.
         boolean isUnknown =
                 mayMiss && !unknownHint.isEmpty() && shown.equals(unknown); // for a flag, false is also a real value
         return isUnknown || !type.isValue(shown) ? Optional.empty() : Optional.of(plain.apply((O) shown));

@@ -26,7 +26,7 @@ public record LogPicture(LogStatus status, Once<CompositeData[]> rows, Once<List
     }
 
     /** Returns a copy with a newer status. The derived views are reused if the member list is still the same object. */
-    @SuppressWarnings("ReferenceEquality") // the published list remains the same object until the next one is published
+    @SuppressWarnings("ReferenceEquality") // identity is enough, because only publishing replaces the list
     public LogPicture with(LogStatus newer) {
         return newer.members() == status.members() ? new LogPicture(newer, rows, lineList) : of(newer);
     }

@@ -88,9 +88,9 @@ final class AddressBinder {
     }
 
     /**
-     * Returns true if a bind failed because the port is in use. Binding a port below 1024 can also fail for lack of
-     * privileges, and only the exception message distinguishes the two causes. The message is checked only for such
-     * ports, because the C library may translate it.
+     * Returns true if a bind failed because the port is in use. For ports from 1024 up, any {@link BindException}
+     * counts, because the C library may translate the exception message. For lower ports, the message must be checked:
+     * the bind can also fail for lack of privileges, and only the message distinguishes the two causes.
      */
     static boolean isTaken(IOException e, int port) {
         return e instanceof BindException

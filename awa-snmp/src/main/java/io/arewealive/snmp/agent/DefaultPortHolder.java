@@ -95,17 +95,20 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the last holder of the port was a member of this cluster and has left the cluster. As a side
-     * effect, this method queries the port again if the holder is known or the set of online nodes has changed.
+     * Returns true if the last holder of the port was a member of this cluster and has left the cluster.
+     *
+     * <p>This method also sends a new query to the port, in two cases: the holder is known, or the set of online nodes
+     * has changed.
      */
     boolean hasLeft() {
         receive();
         View view = views.get();
         if (unanswered >= MAX_UNANSWERED) {
-            holder = Optional.empty(); // another program has the port now
+            holder = Optional.empty(); // forget the holder, because a program that does not answer has the port now
         }
         boolean hasChanged = updateOnline(view);
-        if (holder.isPresent() || hasChanged) { // avoid needless queries to unrelated programs
+        // If the holder is unknown, it may be an unrelated program. Query it only when the online nodes have changed.
+        if (holder.isPresent() || hasChanged) {
             send();
         }
         return holder.filter(node -> hasLeft(node, view)).isPresent();
@@ -121,9 +124,11 @@ final class DefaultPortHolder implements AutoCloseable {
     }
 
     /**
-     * Returns true if the given node has left this cluster or was deleted from it. If the node table has no row for the
-     * given node, this method searches the change history for the row's deletion. The row of an ephemeral node is
-     * deleted after that node has left or was lost, so the local node may never have seen the row.
+     * Returns true if the given node has left this cluster or was deleted from it.
+     *
+     * <p>If the node table has no row for the given node, this method searches the change history for the row's
+     * deletion. The search is needed for ephemeral nodes, whose rows are deleted after they have left or were lost.
+     * Such a row may be deleted before the local node has ever seen it.
      */
     private boolean hasLeft(NodeId node, View view) {
         for (NodeStatus row : view.status().nodes()) {
@@ -161,7 +166,8 @@ final class DefaultPortHolder implements AutoCloseable {
                     unanswered = 0;
                 }
             } catch (PortUnreachableException e) {
-                unanswered = 0; // the port is free, so no other program has replaced the last holder
+                // The port is free, so no other program has replaced the last holder. Keep remembering that holder.
+                unanswered = 0;
             } catch (IOException e) {
                 LOG.debug("snmp: reading from the holder of the default port failed: {}", e.toString());
                 return;

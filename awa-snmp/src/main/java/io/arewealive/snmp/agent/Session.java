@@ -43,8 +43,8 @@ import org.snmp4j.transport.TransportListener;
  */
 public final class Session implements AutoCloseable {
 
-    private static final int MAX_MESSAGES = 8; // accepted per attempt
-    private static final int MAX_ENGINES = 100; // limit on cached engines that are discovered but not verified
+    private static final int MAX_MESSAGES = 8; // the maximum number of messages that one attempt accepts
+    private static final int MAX_ENGINES = 100; // the cache limit for discovered but unverified peer engines
     private static final InetAddress WILDCARD = new InetSocketAddress(0).getAddress();
 
     private final Engine engine;

@@ -36,7 +36,7 @@ final class Socket extends UdpTransportMapping {
 
     private static final Logger LOG = LoggerFactory.getLogger(Socket.class);
     private static final int MAX_MESSAGE_BYTES = 65_507;
-    private static final int MAX_MESSAGES_PER_TURN = 64; // per channel, before serving the next channel
+    private static final int MAX_MESSAGES_PER_TURN = 64; // read from one channel before the next channel is served
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Selector selector = Selector.open();

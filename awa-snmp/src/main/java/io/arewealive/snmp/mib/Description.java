@@ -80,7 +80,7 @@ final class Description {
                         "milliseconds",
                         "The age of the status. A new status is published at least every second; an older one indicates"
                                 + " a problem of the reporting node itself.",
-                        view -> Math.max( // the clock may have been set back since the status was taken
+                        view -> Math.max( // at least 0, because the clock may have been set back
                                 0,
                                 view.asked().toEpochMilli()
                                         - view.status().takenAt().toEpochMilli())),

@@ -103,8 +103,8 @@ public final class MibText {
     }
 
     /**
-     * Writes the {@code IMPORTS} clause. It imports only the symbols that Net-SNMP knows even if the module files are
-     * missing.
+     * Writes the {@code IMPORTS} clause. The clause lists only symbols that are built into Net-SNMP, so Net-SNMP needs
+     * no files for the imported modules.
      */
     private void imports() {
         line("");

@@ -71,7 +71,7 @@ record NotificationSelector(Set<String> types) {
             case DEGRADED -> event.details().containsKey("job") ? ofJob(event) : Optional.empty();
             case SERVICE -> ofService(event, "awaServiceStatusChanged");
             case CHECK ->
-                "removed".equals(event.details().get("state")) // a removal is published only for a failing check
+                "removed".equals(event.details().get("state")) // counts as recovery: published only for failing checks
                         ? Optional.of("awaCheckRecovered")
                         : ofService(event, isHealthy(event) ? "awaCheckRecovered" : "awaCheckFailed");
             default -> Optional.empty();
@@ -103,7 +103,7 @@ record NotificationSelector(Set<String> types) {
     }
 
     /**
-     * Returns the given notification if the event reports a state change of a service, or if the service's first known
+     * Returns the given notification in two cases: the state of a service has changed, or the service's first known
      * state is a failure. Returns empty for all other events.
      *
      * <p>An event with the detail {@code cause} never gets a notification. That detail gives a reason why no alert is

@@ -67,7 +67,8 @@ public final class JmxServers implements Servers {
 
     @Override
     public Server at(Access access, Duration timeout) {
-        access.tls().ifPresent(SSLContext::setDefault); // the only way to configure RMI's TLS sockets
+        // Set the JVM's default SSLContext, because RMI's TLS sockets cannot be configured in any other way.
+        access.tls().ifPresent(SSLContext::setDefault);
         var server = new RemoteServer(
                 access.address(), access.user(), access.password(), access.tls().isPresent());
         return withAuthor(RemoteAwa.connect(List.of(() -> server), timeout));

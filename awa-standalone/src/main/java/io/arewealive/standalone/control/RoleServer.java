@@ -57,7 +57,8 @@ final class RoleServer extends RMIJRMPServerImpl {
                 RMIConnectorServer.SERIAL_FILTER_PATTERN, OBJECT_FILTER,
                 RMIConnectorServer.CREDENTIALS_FILTER_PATTERN, CREDENTIALS_FILTER);
         var server = new RoleServer(host, place, environment);
-        var url = new JMXServiceURL("rmi", LOOPBACK, 0); // unused: clients connect through the stub
+        // The constructor below requires a URL. Clients do not use that URL, because they connect through the stub.
+        var url = new JMXServiceURL("rmi", LOOPBACK, 0);
         var connector = new RMIConnectorServer(url, environment, server, beans);
         connector.setMBeanServerForwarder(guard.forwarder());
         return new CreatedConnector(connector, server);

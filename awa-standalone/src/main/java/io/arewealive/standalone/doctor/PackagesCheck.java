@@ -69,7 +69,7 @@ final class PackagesCheck {
         boolean isRoot = user.find() && user.group(1).equals("0");
         Matcher bounding = BOUNDING.matcher(status);
         boolean isAllowed =
-                has(isRoot ? bounding : ambient); // as root, child programs get the capabilities in the bounding set
+                has(isRoot ? bounding : ambient); // child programs of root get the bounding set, others the ambient set
         return isAllowed
                 ? Finding.ok(SUBJECT, "the server can add virtual IP addresses to this machine")
                 : Finding.fail(

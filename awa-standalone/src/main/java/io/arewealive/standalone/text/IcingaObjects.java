@@ -61,7 +61,8 @@ record IcingaObjects(NagiosObjects objects) {
                 "  check_command = \"" + objects.command() + "-answers\"",
                 "  vars.awa_hosts = \"" + objects.hosts() + "\"",
                 HOST_CONTACTS,
-                "  check_interval = 30s", // the cluster host must fail before its dependent hosts reach a hard state
+                // Use a short interval, so that the cluster host fails before its dependent hosts reach a hard state.
+                "  check_interval = 30s",
                 "  retry_interval = 30s",
                 "}",
                 "object Service \"awa\" {",

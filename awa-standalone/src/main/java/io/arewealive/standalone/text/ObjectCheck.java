@@ -25,7 +25,11 @@ public record ObjectCheck(String kind, String name) {
      */
     private static final int MAX_LIST_LENGTH = 6_000;
 
-    /** Returns the objects that can have their own check. The cluster check reports all others. */
+    /**
+     * Returns the packages, services and jobs that can have their own check. An object is left out if its name is
+     * unsafe, or if it does not fit into the {@code --except} list. The cluster check covers the objects that are left
+     * out.
+     */
     static List<ObjectCheck> of(ClusterStatus status) {
         List<ObjectCheck> all = new ArrayList<>();
         status.sections().of(Section.PACKAGES).forEach(each -> all.add(new ObjectCheck("package", each.name())));

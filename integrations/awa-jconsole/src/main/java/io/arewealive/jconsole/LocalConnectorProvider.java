@@ -43,8 +43,8 @@ public final class LocalConnectorProvider implements JMXConnectorProvider {
     }
 
     /**
-     * Returns a connector that is already connected, so that JConsole does not demand TLS for this connection within
-     * the host.
+     * Returns a connector that is already connected. JConsole would otherwise demand TLS, although the connection does
+     * not leave this host.
      */
     @Override
     @SuppressWarnings("BanJNDI") // the address comes from the user's own launcher

@@ -86,7 +86,8 @@ final class TabUpdater {
         render();
         hasSeenSeveralNodes |= reading.nodes().size() > 1;
         if (!hasSeenSeveralNodes && !reading.nodes().isEmpty()) {
-            select(reading.nodes().get(0)); // follows an application that has restarted with a new node name
+            // Select the only node. The tab then follows an application that has restarted with a new node name.
+            select(reading.nodes().get(0));
         }
     }
 

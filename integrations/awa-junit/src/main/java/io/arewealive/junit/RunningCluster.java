@@ -147,7 +147,8 @@ final class RunningCluster {
                 .data(directory.path().resolve(name))
                 .lifetime(Lifetime.PERMANENT) // keep killed nodes in the table, however far the clock advances
                 .set("awa.store", "none")
-                .set("awa.guard", "false") // the crash notifier reports only the exit of the whole JVM
+                // Disable the crash notifier. It reports only the exit of the whole JVM, not the crash of one node.
+                .set("awa.guard", "false")
                 .resource(InstantSource.class, clock);
     }
 

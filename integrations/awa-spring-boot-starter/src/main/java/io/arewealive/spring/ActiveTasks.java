@@ -91,8 +91,8 @@ final class ActiveTasks {
 
     /**
      * Registers the annotated methods of a singleton bean that is created after the application is ready, such as a
-     * lazy bean. Until then, only the bean's declared type was known, and the actual class may have more annotated
-     * methods.
+     * lazy bean. Before the bean was created, only its declared type could be searched. The bean's actual class may
+     * have more annotated methods.
      */
     void created(String name, Object bean) {
         if (!ScopedProxyUtils.isScopedTarget(name)
@@ -189,9 +189,11 @@ final class ActiveTasks {
     }
 
     /**
-     * Withdraws this instance from its leader elections. Spring's scheduler has already stopped here, so another
-     * instance must take over the {@link LeaderOnly} calls. If this instance is the only candidate for a
-     * {@code LeaderOnly} leadership, it keeps that leadership, because tasks that are still finishing may need it.
+     * Withdraws this instance from its leader elections. Spring's scheduler has already stopped on this instance, so
+     * another instance must take over the {@link LeaderOnly} calls.
+     *
+     * <p>There is one exception. This instance keeps a {@code LeaderOnly} leadership that has no other candidate,
+     * because tasks that are still finishing may need the leadership.
      */
     private void handOver() {
         endCandidacies(whileLeader);
@@ -214,9 +216,9 @@ final class ActiveTasks {
      * that has a leader task, even if {@link LeaderOnly} methods share that leadership. Afterward, this object closes
      * no more leaderships.
      *
-     * <p>A {@code LeaderOnly} call from before the restart may still be running. Its leadership then stays open, unless
-     * it has a leader task, and the new {@code ActiveTasks} receives the same {@link Leadership} object. This object
-     * must therefore not close that leadership when the old call returns.
+     * <p>A leadership without a leader task may still be open, because a {@code LeaderOnly} call from before the
+     * restart is still running. The new {@code ActiveTasks} then receives the same {@link Leadership} object. This
+     * object must therefore not close that leadership when the old call returns.
      */
     synchronized void replace() {
         endCandidacies(whileLeader);

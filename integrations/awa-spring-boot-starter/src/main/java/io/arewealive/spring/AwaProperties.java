@@ -17,9 +17,10 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Reads the settings of the node from Spring's property sources. Spring's binder cannot do this: it would turn
- * {@code AWA_SECURITY_KEYSTORE_PASSWORD} into {@code awa.security.keystore.password}, and every other {@code AWA_*}
- * variable into an unknown setting.
+ * Reads the settings of the node from Spring's property sources. Spring's binder cannot do this, for two reasons. It
+ * would turn {@code AWA_SECURITY_KEYSTORE_PASSWORD} into {@code awa.security.keystore.password}, but the setting is
+ * {@code awa.security.keystore-password}. It would also turn every unrelated {@code AWA_*} variable into an unknown
+ * setting.
  */
 final class AwaProperties {
 

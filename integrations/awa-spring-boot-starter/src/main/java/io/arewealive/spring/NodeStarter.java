@@ -55,8 +55,8 @@ final class NodeStarter {
         if (launch == Launch.TRAINING) {
             return startIdle();
         }
-        // Treat a TEST_CONTEXT with customizers as TEST_CODE, because a customizer may rely on the database. By
-        // default, a node uses the DataSource in TEST_CODE, but not in a TEST_CONTEXT.
+        // In a TEST_CONTEXT, a node does not use the DataSource by default. A customizer may rely on the database,
+        // however. If there are customizers, use the defaults of TEST_CODE, which include the DataSource.
         AwaBuilder builder =
                 builder(launch == Launch.TEST_CONTEXT && !customizers.isEmpty() ? Launch.TEST_CODE : launch);
         if (launch == Launch.APPLICATION) {
@@ -86,8 +86,8 @@ final class NodeStarter {
     }
 
     /**
-     * Starts the node although no {@code DataSource} could be selected. Resulting errors and warnings name the
-     * ambiguous {@code DataSource} beans as their cause.
+     * Starts the node without a database, because the application has several {@code DataSource} beans and none is
+     * primary. If that causes an error or a warning, the message names these beans as the cause.
      *
      * @param knowsAllSettings false if a customizer or a configuration file may have set how the node finds its cluster
      */

@@ -23,9 +23,11 @@ final class RunningCalls {
     }
 
     /**
-     * Runs the call, unless the shutdown has begun and all calls from before the shutdown have returned. While one of
-     * those earlier calls is still running, a new call is allowed, because it may be part of the earlier call, even on
-     * another thread.
+     * Runs the call, or skips it during the shutdown.
+     *
+     * <p>After the shutdown has begun, new calls still run as long as any call from before the shutdown is running. The
+     * reason is that a new call may be part of that earlier call, even on another thread. Once all earlier calls have
+     * returned, new calls are skipped.
      */
     <E extends Throwable> void run(String name, Call<E> call) throws E {
         runEvenIfClosed(name, () -> {

@@ -139,7 +139,8 @@ final class SkippedCalls {
             this.method = method;
             this.leadership = leadership;
             String name = leadership + " " + method.getDeclaringClass().getName() + "." + method.getName();
-            this.topic = TOPIC + "." + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)); // topic limit: 64 characters
+            // Use a hash of the name, because a topic is limited to 64 characters.
+            this.topic = TOPIC + "." + UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
         }
 
         void executed() {

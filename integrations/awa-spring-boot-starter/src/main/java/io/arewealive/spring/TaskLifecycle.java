@@ -84,8 +84,9 @@ final class TaskLifecycle
 
     @Override
     public synchronized void onApplicationEvent(ApplicationReadyEvent event) {
-        // Ignore the ready event of a child context if Spring Boot has started this context, which then gets its own
-        // ready event. A context that Spring Boot has not started gets no ready event, so it uses the child's event.
+        // Decide whether a ready event from a child context counts. If Spring Boot started this context, ignore the
+        // child's event, because this context gets its own ready event. Otherwise, use the child's event, because this
+        // context gets none.
         if (!event.getApplicationContext().getBeanFactory().equals(beans)
                 && beans.containsSingleton("springApplicationArguments")) {
             return;

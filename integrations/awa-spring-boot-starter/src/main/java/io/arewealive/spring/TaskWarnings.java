@@ -47,7 +47,8 @@ final class TaskWarnings {
             try {
                 text = resolver.apply(each.fixedRateString() + each.fixedDelayString());
             } catch (RuntimeException e) {
-                continue; // Spring reports the invalid value, unless scheduling is disabled
+                // Skip the invalid value. If scheduling is enabled, Spring itself reports the value.
+                continue;
             }
             String interval = text.isEmpty() ? Long.toString(Math.max(each.fixedRate(), each.fixedDelay())) : text;
             if (each.initialDelay() <= 0 && each.initialDelayString().isEmpty() && isLong(interval, each.timeUnit())) {

@@ -146,8 +146,8 @@ final class InMemoryJob {
     }
 
     /**
-     * Advances and returns the monotonic time for the rules. This time follows the manual clock during a run, and
-     * otherwise advances by {@link #EVALUATION_TIME}.
+     * Advances and returns the simulated monotonic time for {@link ScheduleRules}. While the job is running, this time
+     * follows the manual clock. Otherwise, each call advances the time by {@link #EVALUATION_TIME}.
      */
     private long advanceNanos() {
         Instant now = node.clock.instant();

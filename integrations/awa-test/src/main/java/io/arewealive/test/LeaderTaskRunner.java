@@ -74,7 +74,8 @@ final class LeaderTaskRunner {
         if (token == currentToken) {
             forgetFailuresAfterLongRun();
             resign.accept(retryDelay);
-            Thread.interrupted(); // clear the interrupt from resign, because this thread calls the listeners next
+            // Resigning has interrupted this thread. Clear the interrupt, because this thread calls the listeners next.
+            Thread.interrupted();
             Duration doubled = retryDelay.multipliedBy(2);
             retryDelay = doubled.compareTo(MAX_RETRY_DELAY) < 0 ? doubled : MAX_RETRY_DELAY;
         }

@@ -76,8 +76,8 @@ public final class KnownPackages {
     }
 
     /**
-     * Warns about packages whose node list contains the previous name of a renamed node, but not the new name. The
-     * warning is printed only while some node runs an older version, because later versions apply the rename to the
+     * Warns about packages that cannot run on a renamed node, because their node list contains only the node's previous
+     * name. The warning is printed only while some node runs an older version. Later versions apply the rename to the
      * list.
      */
     public static void warnOfRename(Shell shell, Server server, String previous, String name) {
@@ -216,8 +216,8 @@ public final class KnownPackages {
     }
 
     /**
-     * Returns the node to which an operator's move has bound the package; empty if the package is unbound or is bound
-     * to {@code node}.
+     * Returns the node to which an operator has bound (pinned) the package by moving it. Returns empty if the package
+     * is not bound to any node, or is bound to {@code node}.
      */
     static Optional<String> boundElsewhere(Server server, String name, String node) {
         return desiredState(server, name).move().filter(bound -> !bound.equals(node));

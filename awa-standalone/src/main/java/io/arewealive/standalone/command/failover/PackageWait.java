@@ -13,8 +13,8 @@ final class PackageWait {
     private static final Duration EXTRA_TIME = Duration.ofSeconds(10);
 
     /**
-     * How long a package may appear blocked or restarted before the command gives up. The status lags behind the stop
-     * request.
+     * How long the command keeps waiting for a stop although the package appears to be blocked or started again. The
+     * status lags behind the stop request, so it may still show the state from before the request.
      */
     private static final Duration STATUS_LAG = Duration.ofSeconds(5);
 
@@ -52,9 +52,11 @@ final class PackageWait {
     }
 
     /**
-     * Returns true if the wait has timed out. If the package may have a {@link SlowStop}, the time that passes while
-     * the package is halting does not count: each call in that state sets the timeout to the original timeout plus
-     * {@code elapsed}. The extension is at most {@link SlowStop#LIMIT}.
+     * Returns true if the wait has timed out.
+     *
+     * <p>If the package may have a {@link SlowStop}, the timeout starts again each time this method sees the package
+     * halting. For example, with a timeout of one minute, a package that was last seen halting after five minutes times
+     * out after six minutes. The timeout is no longer restarted after {@link SlowStop#LIMIT}.
      */
     boolean isOver(PackageState state, Duration elapsed) {
         if (mayStopSlowly && state == PackageState.HALTING && elapsed.compareTo(SlowStop.LIMIT) < 0) {

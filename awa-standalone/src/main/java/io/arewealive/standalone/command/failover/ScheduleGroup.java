@@ -71,7 +71,8 @@ public final class ScheduleGroup extends Group {
                                 JsonText.list("schedules", ScheduleStatus.COLUMNS, all))
                         .addAll(Json.createObjectBuilder(JsonText.list("jobs", JobStatus.COLUMNS, status.jobs())))
                         .build()));
-            } else if (status.jobs().isEmpty()) { // an older node reports no jobs, only their last runs
+            } else if (status.jobs().isEmpty()) {
+                // Print only the last runs. An older node reports the last runs, but no jobs.
                 shell().print(SectionTable.lines(Section.SCHEDULES, all, usesColors()));
             } else {
                 shell().print(SectionTable.lines(Section.JOBS, status.jobs(), usesColors()));

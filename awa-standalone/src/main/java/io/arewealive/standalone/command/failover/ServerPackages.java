@@ -46,8 +46,9 @@ record ServerPackages(Server server) {
     /**
      * Applies a change. If the server is too old to apply the change, this class writes the package's records itself.
      *
-     * <p>A forced change fails on such a server. The user must repeat the change with an {@code awa} command of the
-     * same version as the server, because only that version knows what the server's records mean.
+     * <p>This fallback does not apply to a forced change, which fails on such a server. The user must repeat the forced
+     * change with an {@code awa} command of the same version as the server, because only that version knows what the
+     * server's records mean.
      */
     Outcome change(CommandId id, PackageChange change, Duration timeout) {
         try {

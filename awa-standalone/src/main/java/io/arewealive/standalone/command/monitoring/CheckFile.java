@@ -52,7 +52,8 @@ public final class CheckFile {
             return CheckDefinition.read(checks).stream()
                     .flatMap(check -> check.warnings().stream())
                     .toList();
-        } catch (IllegalArgumentException e) { // the server reports invalid checks
+        } catch (IllegalArgumentException e) {
+            // Return no warnings. The server validates the checks too, and reports the error.
             return List.of();
         }
     }

@@ -179,7 +179,8 @@ public final class MaintenanceGroup extends Group {
 
         @Override
         protected void done(Server server, Outcome.Done done) {
-            if (done.already()) { // an earlier attempt made the change, at an unknown time
+            // Print the generic message if an earlier attempt made the change. The time of that change is unknown.
+            if (done.already()) {
                 super.done(server, done);
                 return;
             }

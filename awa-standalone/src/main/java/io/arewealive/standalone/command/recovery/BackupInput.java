@@ -52,7 +52,7 @@ record BackupInput(Path file, Restoration restoration) {
             BackupFile.checkBeginning(beginning);
             in.unread(beginning);
             return Files.isRegularFile(source)
-                    ? Files.readAllBytes(source) // needs half as much memory as readNBytes
+                    ? Files.readAllBytes(source) // preferred, because it needs half as much memory as readNBytes
                     : in.readNBytes(Math.toIntExact(BackupFile.MAX_BYTES));
         }
     }

@@ -251,7 +251,8 @@ public final class RunServerCommand implements Callable<Integer> {
         if (join.isEmpty()) {
             option(builder, "awa.first", first ? "true" : null, "--first");
         } else {
-            option(builder, "awa.first", "false", "--join"); // overrides the permanent settings, for this start only
+            // With --join, override a permanent awa.first setting, for this startup only.
+            option(builder, "awa.first", "false", "--join");
         }
         option(builder, "awa.join", join.isEmpty() ? null : String.join(",", join), "--join");
         option(builder, "awa.node.witness", witness == null ? null : witness.toString(), "--witness");

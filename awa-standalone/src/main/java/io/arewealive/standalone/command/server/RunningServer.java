@@ -218,9 +218,10 @@ final class RunningServer {
     }
 
     /**
-     * Returns the instructions that tell the operator how to make this server reachable from other hosts. For a joining
-     * server, the instructions say to run {@code awa init} on the first server. Running that command on the joining
-     * server would create keys for a separate cluster.
+     * Returns instructions for the operator on how to make this server reachable from other hosts.
+     *
+     * <p>If this server joins another server, the operator is told to run {@code awa init} on the first server, not
+     * here. Running {@code awa init} here would create keys for a separate cluster.
      */
     private String stepsToOtherHosts() {
         if (!setting("awa.security.keystore").isEmpty()) {

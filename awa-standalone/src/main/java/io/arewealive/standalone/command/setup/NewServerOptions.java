@@ -79,8 +79,8 @@ final class NewServerOptions {
 
     InitRequest request(
             Shell shell, Optional<Path> from, boolean renew, Optional<String> cluster, Optional<String> join) {
-        // Take the default name and address from cluster_info.json. This command writes node.properties, which
-        // overrides cluster_info.json. With any other defaults, the command could change the node's name or address by
+        // Take the default name and address from cluster_info.json. This command writes both values to node.properties,
+        // which overrides cluster_info.json. Different defaults could therefore change the node's name or address by
         // accident.
         Path files = shell.sources().get().workingDirectory().resolve(directory(shell));
         Map<String, String> known =

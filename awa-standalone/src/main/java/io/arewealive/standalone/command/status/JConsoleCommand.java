@@ -41,8 +41,9 @@ public final class JConsoleCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         JConsoleProgram program = JConsoleProgram.find(shell.sources().get());
         Path directory = new DataDirectoryFinder(shell.sources(), config).findServer(data, shell.servers());
-        // JConsole would not say why a connection fails, so test the connection to a server first. For an application,
-        // attaching to its JVM below is the test; the application may run several nodes, which only the tab supports.
+        // Test the connection to a standalone server first, because JConsole would not say why a connection fails. Skip
+        // this test for an application, which may run several nodes: only the AWA tab supports that. For an
+        // application, attaching to its JVM below serves as the test.
         if (!shell.servers().isEmbedded(directory)) {
             shell.servers().of(directory, CONNECT_TIMEOUT).close();
         }

@@ -53,7 +53,8 @@ record JConsoleProgram(Path executable, Path plugin) {
     ProcessBuilder processFor(RemoteServer node) {
         var builder = new ProcessBuilder(
                 executable.toString(),
-                "-J-Djava.class.path=" + plugin, // JMX does not look for connector providers on the plugin path
+                // Also put the plugin on the class path. JMX does not look for connector providers on the plugin path.
+                "-J-Djava.class.path=" + plugin,
                 "-J-Djava.rmi.server.hostname=127.0.0.1", // avoids a slow lookup of the host name
                 "-pluginpath",
                 plugin.toString(),

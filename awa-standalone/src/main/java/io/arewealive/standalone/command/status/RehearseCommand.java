@@ -112,9 +112,9 @@ public final class RehearseCommand extends StatusQueryCommand {
         if (next.filter(loss.nodes()::contains).isEmpty()) {
             return next.stream().toList();
         }
-        // If the predicted successor is not a candidate, this is a package that moves together with another package and
-        // has no candidates of its own. List all remaining nodes in that case. The output has a separate entry for the
-        // other package.
+        // A package that moves together with another package has no candidates of its own. Its predicted successor is
+        // therefore not a candidate. For such a package, list all remaining nodes. The other package has a separate
+        // entry in the output.
         boolean followsGroup = !leadership.candidates().contains(next.orElseThrow());
         return status.nodes().stream()
                 .filter(node -> node.state() == NodeState.ONLINE && node.role() != Role.WITNESS)
@@ -164,9 +164,9 @@ public final class RehearseCommand extends StatusQueryCommand {
     }
 
     /**
-     * Returns true if the cluster has two voters and a working tie-breaker, so that either voter can be lost. The
-     * tie-breaker is assumed to work if the status has no problem with the subject {@code cluster} or {@code witness}.
-     * A missing or failed tie-breaker would cause such a problem.
+     * Returns true if the cluster has two voters and a working tie-breaker, so that either voter can be lost. A missing
+     * or failed tie-breaker causes a problem whose subject is {@code cluster} or {@code witness}. If the status lists
+     * no such problem, the tie-breaker is assumed to work.
      */
     private static boolean hasTieBreaker(ClusterStatus status) {
         return status.voters().size() == 2

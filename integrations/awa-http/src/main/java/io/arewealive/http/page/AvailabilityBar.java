@@ -99,7 +99,8 @@ enum AvailabilityBar {
                 .add(new Element("span").text(label))
                 .add(bar)
                 .add(new Element("b").text(percent(node)));
-        if (node.unknown().toSeconds() > 0) { // the percentage excludes unobserved time
+        // Show the unobserved time separately, because the percentage excludes it.
+        if (node.unknown().toSeconds() > 0) {
             line.add(Cards.soft("excludes " + Times.length(node.unknown()) + " unobserved"));
         }
         return line;

@@ -74,7 +74,7 @@ final class EventCache {
 
     /**
      * Reads the new events, appends them to the cache, and returns true. Returns false without reading anything if the
-     * new events would not follow on from the cached events, or if there is more than one batch of them.
+     * new events do not continue the cached events. Also returns false if there are more new events than one batch.
      */
     private boolean readNewer(long last) {
         if (oldest.isEmpty() || last < newestNumber || last - newestNumber > BATCH) {

@@ -120,9 +120,11 @@ final class HttpPort {
     }
 
     /**
-     * Returns true if the bind failed because the port is in use. The C library may translate the error message, so
-     * this method also tries to bind a free port on the same address. If that bind succeeds, the address is usable. If
-     * the configured port also needs no privileges, the only remaining cause is that the port is in use.
+     * Returns true if the bind failed because the port is in use.
+     *
+     * <p>The error message usually says so, but the C library may translate the message. In that case, this method
+     * rules out the two other causes. The address is usable if a free port can be bound on it. Privileges are not the
+     * cause if the configured port is unprivileged.
      */
     private boolean isInUse(String message) {
         if (message.contains("in use")) {

@@ -56,9 +56,9 @@ final class WebServer implements AutoCloseable {
     }
 
     /**
-     * Handles a rejected task by waiting for a free worker. All workers are busy only just after a connection was
-     * evicted. The wait is therefore short: that connection's worker becomes free as soon as it notices that its socket
-     * is closed.
+     * Handles a rejected task by waiting for a free worker. The wait is short. All workers are busy only just after a
+     * connection was closed to make room for a new connection. The closed connection's worker becomes free as soon as
+     * it notices the closed socket.
      */
     private static void awaitFreeThread(Runnable task, ThreadPoolExecutor workers) {
         try {
