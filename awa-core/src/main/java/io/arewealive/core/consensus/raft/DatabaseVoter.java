@@ -15,9 +15,10 @@ import java.util.Optional;
  *   <li>A write with a known result sets {@code CURRENT}.
  *   <li>A write with an unknown result sets {@code UNWRITABLE}, or {@code DOWN} if reads fail too.
  *   <li>A read normally sets {@code CURRENT} if it succeeds, and {@code DOWN} if it fails.
- *   <li>On the leader or during a write, a read never restores {@code CURRENT}. If writes are failing, the read
- *       switches between {@code UNWRITABLE} and {@code DOWN}. Otherwise a failed read sets {@code UNREADABLE}, and a
- *       read that returns a different head sets {@code DOUBTED}.
+ *   <li>On a leader that knows the head, or during a write, a read never restores {@code CURRENT}. If writes are
+ *       failing, the read switches between {@code UNWRITABLE} and {@code DOWN}. Otherwise a failed read sets
+ *       {@code UNREADABLE}. A read that returns a different head, or succeeds after a failed read, sets
+ *       {@code DOUBTED}.
  * </ul>
  */
 final class DatabaseVoter {
@@ -185,8 +186,8 @@ final class DatabaseVoter {
      * Returns true if this node may take over the database's vote from the latest leader. This node must have followed
      * that leader within the last election timeout, and this node's log must be up to date enough.
      *
-     * <p>A partition thus causes at most one leader change. The nodes on the other side have never followed the new
-     * leader, so they cannot take the vote back.
+     * <p>A partition thus causes at most one leader change. The nodes on the other side have not followed the new
+     * leader in its term. They can take the vote back only if that leader stops using the database ({@link #isVacant}).
      */
     boolean maySucceed() {
         return term() <= followedTerm && replica.now - followedAt < replica.timingNanos.electionMax() && acceptsLog();

@@ -355,8 +355,9 @@ public final class DatabaseDiscovery implements MachinePart {
             context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
             dropClaim();
         } else if (context.isSynced() && claimedLog.isPresent()) {
-            // Abandon the attempt to form the cluster, because the cluster works again. This node's write of the
-            // cluster entry may still reach the database later. In that case, the cluster has to be formed again.
+            // Abandon the attempt to form the cluster, because the cluster works again. The database may still apply
+            // this node's write of the cluster entry later. The table then names a new epoch that no node has begun,
+            // so the cluster has to be formed again.
             dropClaim();
         }
     }

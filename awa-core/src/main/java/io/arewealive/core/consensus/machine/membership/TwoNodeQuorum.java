@@ -318,8 +318,8 @@ public final class TwoNodeQuorum implements MachinePart {
         if (isFirst && !hasSameTieBreaker(other)) {
             return Optional.empty();
         }
-        // True if this node must correct the record itself, even as a follower. The other node cannot do so, even as
-        // the leader, in three cases: the record names this node, a write by this node is unconfirmed, or the record is
+        // True if this node must correct the record itself, even as a follower. The other node never changes a record
+        // that names this node. It also may not know that a write by this node is unconfirmed, or that the record is
         // outdated.
         boolean knowsMore = isMine || isDoubtful || isRecordOutdated();
         boolean mayEnd = !decidesAlone && isAvailable(other) && (hasEverything(other) || (follows(other) && knowsMore));

@@ -212,7 +212,7 @@ final class VoterSelection {
         }
     }
 
-    /** Returns the current voters that can keep their vote, followed by the given candidates. */
+    /** Returns the current voters that may vote and are neither leaving nor absent, followed by the candidates. */
     private List<NodeId> withWorkingVoters(List<NodeId> candidates, Set<NodeId> leaving) {
         List<NodeId> usable = new ArrayList<>(context.raft().membership().voters());
         usable.removeIf(id -> !mayVote(id) || leaving.contains(id) || awaySince.containsKey(id));

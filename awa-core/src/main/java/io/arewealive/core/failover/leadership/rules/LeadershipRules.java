@@ -646,8 +646,8 @@ public final class LeadershipRules {
 
     /**
      * Returns the shortened leases that a closing node should set for leaderships whose tasks have not stopped. Only
-     * leaderships with a {@linkplain LeaseTiming long lease} are included. A leadership is excluded if this node has
-     * ever had a hook for it, because another process may rely on the current lease.
+     * leaderships with a {@linkplain LeaseTiming long lease} are included. A leadership is excluded if this node's
+     * candidate has or had a hook, because another process may rely on the current lease.
      */
     public List<ShorterLease> leftBehind() {
         return leaderships.values().stream()
