@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /**
  * Ensures that only one instance uses a directory. The operating system releases the lock when the process exits for
@@ -52,6 +53,11 @@ final class DirectoryLock implements Closeable {
         HeldException(String holder) {
             super(holder);
         }
+    }
+
+    /** Returns the files that locking creates in a directory. */
+    static List<Path> files(Path directory) {
+        return List.of(directory.resolve(JVM_LOCK), directory.resolve(PROCESS_LOCK));
     }
 
     static DirectoryLock take(Path directory) throws IOException, HeldException {
