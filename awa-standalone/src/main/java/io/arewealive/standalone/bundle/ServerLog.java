@@ -39,23 +39,43 @@ public final class ServerLog {
     }
 
     private static String journal(long pid) throws IOException {
-        Process process;
+        return journal(List.of("journalctl", "--no-pager", "-q", "-n", "2000", "-o", "short-iso", "_PID=" + pid));
+    }
+
+    /**
+     * Runs the command that prints the journal, and returns the end of its output. The output goes to a file, because
+     * reading from a pipe has no time limit.
+     */
+    static String journal(List<String> command) throws IOException {
+        Path output = Files.createTempFile("awa-journal-", ".txt");
         try {
-            process = new ProcessBuilder(
-                            List.of("journalctl", "--no-pager", "-q", "-n", "2000", "-o", "short-iso", "_PID=" + pid))
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
-            return "the server writes its log neither to a file nor to the journal; check where its stderr is"
-                    + " redirected\n";
+            Process process;
+            try {
+                process = new ProcessBuilder(command)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
+            } catch (IOException e) {
+                return "the server writes its log neither to a file nor to the journal; check where its stderr is"
+                        + " redirected\n";
+            }
+            return awaitOutput(process, output);
+        } finally {
+            Files.deleteIfExists(output);
         }
+    }
+
+    private static String awaitOutput(Process process, Path output) throws IOException {
         try {
             process.getOutputStream().close();
-            byte[] text = process.getInputStream().readNBytes(MAX_BYTES);
-            process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            return text.length == 0
+            boolean hasExited = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            String text = end(output);
+            if (!hasExited) {
+                return text + "incomplete: journalctl did not finish within " + TIMEOUT_SECONDS + " s\n";
+            }
+            return text.isEmpty()
                     ? "the journal has no entries of this process; check where its stderr is redirected\n"
-                    : new String(text, StandardCharsets.UTF_8);
+                    : text;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "interrupted\n";
