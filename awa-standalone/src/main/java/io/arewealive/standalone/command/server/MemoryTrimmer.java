@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Returns unused heap memory to the operating system, on thread {@code awa-memory-trimmer}.
@@ -37,7 +38,8 @@ final class MemoryTrimmer implements AutoCloseable {
 
     /**
      * The longest collection pause that is accepted once a collection has been postponed {@link #PATIENT_ATTEMPTS}
-     * times. It is well below the shortest default lease of two seconds.
+     * times. It is well below the shortest default lease of two seconds. {@link #pauseLimit} lowers it if failure
+     * detection is fast.
      */
     private static final Duration MAX_LATE_PAUSE = Duration.ofMillis(300);
 
@@ -52,20 +54,26 @@ final class MemoryTrimmer implements AutoCloseable {
 
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Predicate<Duration> wouldPauseLongerThan;
+    private final Supplier<Duration> suspectTimeout;
     private long lastHeapBytes;
     private int postponements;
 
-    MemoryTrimmer() {
-        this(MemoryTrimmer::trialTakesLongerThan);
+    MemoryTrimmer(Supplier<Duration> suspectTimeout) {
+        this(suspectTimeout, MemoryTrimmer::trialTakesLongerThan);
     }
 
-    MemoryTrimmer(Predicate<Duration> wouldPauseLongerThan) {
+    MemoryTrimmer(Supplier<Duration> suspectTimeout, Predicate<Duration> wouldPauseLongerThan) {
+        this.suspectTimeout = suspectTimeout;
         this.wouldPauseLongerThan = wouldPauseLongerThan;
     }
 
-    /** Starts the thread, which runs soon after the start and then every ten minutes. */
-    static MemoryTrimmer begin(Threads threads) {
-        var trimmer = new MemoryTrimmer();
+    /**
+     * Starts the thread, which runs soon after the start and then every ten minutes.
+     *
+     * @param suspectTimeout how long this server may be silent before other nodes suspect it
+     */
+    static MemoryTrimmer begin(Threads threads, Supplier<Duration> suspectTimeout) {
+        var trimmer = new MemoryTrimmer(suspectTimeout);
         threads.restarting("awa-memory-trimmer", trimmer::run).start();
         return trimmer;
     }
@@ -115,7 +123,7 @@ final class MemoryTrimmer implements AutoCloseable {
         if (heapBytes <= minHeapBytes || heapBytes * 100 <= lastHeapBytes * (100 + MIN_GROWTH_PERCENT)) {
             return Result.NOT_NEEDED;
         }
-        if (wouldPauseLongerThan.test(postponements < PATIENT_ATTEMPTS ? MAX_PAUSE : MAX_LATE_PAUSE)) {
+        if (wouldPauseLongerThan.test(pauseLimit())) {
             postponements++;
             return Result.POSTPONED;
         }
@@ -123,6 +131,18 @@ final class MemoryTrimmer implements AutoCloseable {
         System.gc();
         lastHeapBytes = Runtime.getRuntime().totalMemory();
         return Result.TRIMMED;
+    }
+
+    /**
+     * Returns the longest acceptable pause. After many postponements, the limit rises, but at most to half the suspect
+     * timeout, so that the longer pause does not make this server look offline.
+     */
+    private Duration pauseLimit() {
+        if (postponements < PATIENT_ATTEMPTS) {
+            return MAX_PAUSE;
+        }
+        long unnoticedMillis = suspectTimeout.get().toMillis() / 2;
+        return Duration.ofMillis(Math.max(MAX_PAUSE.toMillis(), Math.min(MAX_LATE_PAUSE.toMillis(), unnoticedMillis)));
     }
 
     /**

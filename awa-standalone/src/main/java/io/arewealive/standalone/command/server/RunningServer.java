@@ -5,6 +5,7 @@ import io.arewealive.StartException;
 import io.arewealive.config.Setting;
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.base.thread.Threads;
+import io.arewealive.core.base.values.Units;
 import io.arewealive.core.settings.types.Loopback;
 import io.arewealive.event.EventStream;
 import io.arewealive.jmx.bean.Beans;
@@ -77,7 +78,7 @@ final class RunningServer {
         StderrLog.level(setting("awa.log.level"));
         Optional<ControlServer> control = Optional.empty();
         threads.start();
-        MemoryTrimmer trimmer = MemoryTrimmer.begin(threads);
+        MemoryTrimmer trimmer = MemoryTrimmer.begin(threads, this::suspectTimeout);
         try (awa) {
             if (stop.isRequested()) {
                 return Exit.DONE;
@@ -111,6 +112,15 @@ final class RunningServer {
             stderr.close();
             stop.done(); // do not wait for other threads: a thread that still writes to stderr may block forever
         }
+    }
+
+    /** Reads the current value, because the cluster can change this setting after the startup. */
+    private Duration suspectTimeout() {
+        return awa.settings().effective().stream()
+                .filter(setting -> setting.key().equals("awa.liveness.suspect"))
+                .map(setting -> Units.duration(setting.value()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void maintain() {

@@ -16,10 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemoryTrimmerTest {
 
     private static final int SPINNING_THREADS_PER_CORE = 10;
+    private static final Duration DEFAULT_SUSPECT_TIMEOUT = Duration.ofMillis(600);
 
     @Test
     void doesNotCollectIfTheHeapCannotShrink() {
-        try (var trimmer = new MemoryTrimmer()) {
+        try (var trimmer = new MemoryTrimmer(() -> DEFAULT_SUSPECT_TIMEOUT)) {
             assertEquals(Result.NOT_NEEDED, trimmer.trim(Runtime.getRuntime().maxMemory()));
         }
     }
@@ -27,7 +28,7 @@ class MemoryTrimmerTest {
     @Test
     @Tag("slow")
     void postponesTheCollectionUntilTheMachineIsNoLongerOverloaded() throws InterruptedException {
-        try (var trimmer = new MemoryTrimmer()) {
+        try (var trimmer = new MemoryTrimmer(() -> DEFAULT_SUSPECT_TIMEOUT)) {
             assertEquals(Result.POSTPONED, trimDuringOverload(trimmer));
 
             await().atMost(Duration.ofMinutes(2)).until(() -> trimmer.trim(0) == Result.TRIMMED);
@@ -36,10 +37,11 @@ class MemoryTrimmerTest {
 
     /** A collection needs 50 ms of CPU time, which takes up to 200 ms with a third of a core, and 500 ms with a tenth. */
     @ParameterizedTest
-    @CsvSource({"200, TRIMMED", "500, POSTPONED"})
+    @CsvSource({"200, 600, TRIMMED", "500, 600, POSTPONED", "500, 3000, POSTPONED", "200, 180, POSTPONED"})
     @Tag("slow")
-    void acceptsAModeratePauseAfterFiveMinutes(long pauseMillis, Result expected) {
-        try (var trimmer = new MemoryTrimmer(limit -> pauseMillis > limit.toMillis())) {
+    void acceptsAModeratePauseAfterFiveMinutes(long pauseMillis, long suspectMillis, Result expected) {
+        try (var trimmer =
+                new MemoryTrimmer(() -> Duration.ofMillis(suspectMillis), limit -> pauseMillis > limit.toMillis())) {
             for (int attempt = 0; attempt < 15; attempt++) {
                 assertEquals(Result.POSTPONED, trimmer.trim(0));
             }
