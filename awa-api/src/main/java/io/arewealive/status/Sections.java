@@ -25,8 +25,11 @@ public record Sections(Map<Section<?>, List<?>> rows) {
         return (List<T>) rows.getOrDefault(section, List.of());
     }
 
-    /** Returns a copy in which the rows of one section are replaced. */
+    /** Returns these sections, with the rows of one section replaced. */
     public <T> Sections with(Section<T> section, List<T> newRows) {
+        if (newRows.isEmpty() && !rows.containsKey(section)) {
+            return this;
+        }
         Map<Section<?>, List<?>> all = new HashMap<>(rows);
         if (newRows.isEmpty()) {
             all.remove(section);

@@ -42,6 +42,7 @@ import io.arewealive.part.Registration;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,7 +52,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Implements {@code Failover}, and owns the rules thread, which evaluates leaderships, jobs and locks. The thread is
@@ -147,12 +147,11 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     }
 
     /** Returns the problems of hooks, leases and locks that only this node knows. */
-    public Stream<Problem> localProblems() {
-        return Stream.of(
-                        leaderships.localProblems().stream(),
-                        losses.problem().stream(),
-                        skippedLocks.problem().stream())
-                .flatMap(Function.identity());
+    public List<Problem> localProblems() {
+        List<Problem> problems = new ArrayList<>(leaderships.localProblems());
+        losses.problem().ifPresent(problems::add);
+        skippedLocks.problem().ifPresent(problems::add);
+        return problems;
     }
 
     @Override

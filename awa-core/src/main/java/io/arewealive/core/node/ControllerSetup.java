@@ -23,10 +23,11 @@ import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.core.storage.pool.ConnectionLimit;
+import io.arewealive.status.Problem;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** Connects the controllers and the alerts to the loop of a node. */
 final class ControllerSetup {
@@ -93,17 +94,19 @@ final class ControllerSetup {
                 config.start().discovery().quorum(),
                 controllers.failover().hasWork()));
         this.limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
-        statusAssembler.setLocalProblems(() -> Stream.of(
-                        controllers.problems().stream(),
-                        opened.storage().problems(),
-                        limit.problem().stream(),
-                        alerts.problems().stream())
-                .flatMap(Function.identity())
-                .toList());
+        statusAssembler.setLocalProblems(() -> localProblems(opened.storage()));
         statusAssembler.setSources(
                 controllers.failover().leaderships()::drivers,
                 controllers.failover().jobs()::conflicts);
         this.settings = new EffectiveSettings(config.withPort(opened.channel().port()), snapshots);
+    }
+
+    private List<Problem> localProblems(Storage storage) {
+        List<Problem> problems = new ArrayList<>(controllers.problems());
+        problems.addAll(storage.problems());
+        limit.problem().ifPresent(problems::add);
+        problems.addAll(alerts.problems());
+        return problems;
     }
 
     Controllers controllers() {

@@ -35,10 +35,10 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Assembles the active components of a node: leader election, failover packages, service monitoring, actions, checks
@@ -176,8 +176,10 @@ final class Controllers {
 
     /** Returns the problems of packages, hooks, leases and locks that only this node knows. */
     List<Problem> problems() {
-        return Stream.concat(packages.stream().flatMap(each -> each.problems().stream()), failover.localProblems())
-                .toList();
+        List<Problem> problems =
+                new ArrayList<>(packages.map(PackageController::problems).orElse(List.of()));
+        problems.addAll(failover.localProblems());
+        return problems;
     }
 
     private void addDriver(DriverSettings settings) {

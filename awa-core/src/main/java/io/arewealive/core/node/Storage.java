@@ -19,6 +19,8 @@ import io.arewealive.core.storage.tiebreaker.TieBreakers;
 import io.arewealive.status.Problem;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -82,8 +84,13 @@ final class Storage implements AutoCloseable {
     }
 
     /** Returns the problems with the application's connection pools and database. */
-    Stream<Problem> problems() {
-        return Stream.concat(connections().flatMap(each -> each.problem().stream()), sameName.problem().stream());
+    List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        if (discoveryConnections.isPresent() || tieBreakerConnections.isPresent()) {
+            connections().forEach(each -> each.problem().ifPresent(problems::add));
+        }
+        sameName.problem().ifPresent(problems::add);
+        return problems;
     }
 
     Stream<HostConnections> connections() {

@@ -12,6 +12,7 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.part.Registration;
 import io.arewealive.status.Problem;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,9 @@ final class Drivers {
 
     /** Returns the status of all drivers, sorted by name. */
     List<DriverStatus> status() {
+        if (localDrivers.isEmpty() && attended.isEmpty()) {
+            return List.of();
+        }
         return Stream.concat(
                         localDrivers.values().stream().map(DriverRun::status),
                         attended.values().stream().map(RemoteHookSession::status))
@@ -179,11 +183,14 @@ final class Drivers {
 
     /** Returns the problems of all drivers. */
     List<Problem> problems() {
-        return Stream.concat(
-                        localDrivers.values().stream().map(DriverProblems::of),
-                        attended.values().stream().map(DriverProblems::of))
-                .flatMap(Optional::stream)
-                .toList();
+        List<Problem> problems = new ArrayList<>();
+        for (DriverRun run : localDrivers.values()) {
+            DriverProblems.of(run).ifPresent(problems::add);
+        }
+        for (RemoteHookSession session : attended.values()) {
+            DriverProblems.of(session).ifPresent(problems::add);
+        }
+        return problems;
     }
 
     /** Stops all drivers in this process concurrently. */

@@ -61,6 +61,10 @@ public final class VacantLeaderships {
         List<LeadershipStatus> vacant = leaderships.stream()
                 .filter(each -> status.quorum() && each.leader().isEmpty())
                 .toList();
+        if (vacant.isEmpty()) {
+            sinceNanos.clear();
+            return List.of();
+        }
         sinceNanos
                 .keySet()
                 .retainAll(vacant.stream()

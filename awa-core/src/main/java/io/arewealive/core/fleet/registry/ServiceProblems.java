@@ -48,7 +48,7 @@ public final class ServiceProblems {
      * @param isAnswering tests whether the failing service with a given name still answers its probe
      */
     public static List<Problem> of(Sections sections, Predicate<String> isAnswering, Instant now, Wording wording) {
-        if (!wording.hasQuorum()) {
+        if (!wording.hasQuorum() || hasNoRows(sections)) {
             return List.of();
         }
         Instant soon = now.minus(FIRST_RUN_TIMEOUT);
@@ -93,6 +93,13 @@ public final class ServiceProblems {
                 .limit(MAX_PROBLEMS)
                 .forEach(action -> listed.add(stuckAction(action, wording)));
         return listed;
+    }
+
+    private static boolean hasNoRows(Sections sections) {
+        return sections.of(Section.SERVICES).isEmpty()
+                && sections.of(Section.INSTANCES).isEmpty()
+                && sections.of(Section.CHECKS).isEmpty()
+                && sections.of(Section.ACTIONS).isEmpty();
     }
 
     /**

@@ -24,6 +24,7 @@ import io.arewealive.core.fleet.registry.UnreadableRecords;
 import io.arewealive.core.packages.ColocatedPackages;
 import io.arewealive.core.packages.PackageProblems;
 import io.arewealive.core.packages.RecentOverlaps;
+import io.arewealive.core.packages.records.PackageRecords;
 import io.arewealive.core.packages.rules.PackageSection;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.problems.WriteFailures;
@@ -87,6 +88,8 @@ public final class StatusAssembler {
     private final StatusCache<List<Problem>> leaderProblems = new StatusCache<>(this::leaderProblems);
     private final StatusCache<List<Problem>> orphanedLocks =
             new StatusCache<>((now, status) -> OrphanedLocks.of(now, status, wording(status)));
+    private final StatusCache<List<Problem>> workerProblems =
+            new StatusCache<>((now, status) -> WorkerProgress.problems(now));
     private final StatusCache<JobSnapshot> jobSnapshots =
             new StatusCache<>((now, status) -> JobEntries.snapshot(now, status, status.quorum()));
     private final StatusCache<Long> clockOffsetMillis =
@@ -228,7 +231,7 @@ public final class StatusAssembler {
         List<PackageStatus> packages =
                 part("packages", List.of(), added, () -> packages(now, leaderships, ofRecords, added));
         added.addAll(part("locks", List.of(), added, () -> orphanedLocks.get(now, ofRecords)));
-        added.addAll(part("workers", List.of(), added, () -> WorkerProgress.problems(now)));
+        added.addAll(part("workers", List.of(), added, () -> workerProblems.get(now, status)));
         Sections withServices = part("services", status.sections(), added, () -> withServices(now, status, added));
         return jobs.section()
                 .addTo(withServices)
@@ -352,12 +355,12 @@ public final class StatusAssembler {
 
     private List<PackageStatus> packages(
             RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
+        if (PackageRecords.names(now).isEmpty()) {
+            return List.of();
+        }
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
         added.addAll(PackageProblems.of(packages, now, status, wording(status)));
-        if (!packages.isEmpty()) {
-            added.addAll(
-                    RecentOverlaps.of(packages, snapshots.latest().clusterEvents(), added, clusterTime(now, status)));
-        }
+        added.addAll(RecentOverlaps.of(packages, snapshots.latest().clusterEvents(), added, clusterTime(now, status)));
         return packages;
     }
 

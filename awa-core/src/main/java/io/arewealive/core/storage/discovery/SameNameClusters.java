@@ -141,6 +141,9 @@ public final class SameNameClusters {
 
     /** Returns an informational problem while another cluster with the same name is running. Never blocks. */
     public Optional<Problem> problem() {
+        if (bySchema.isEmpty()) {
+            return Optional.empty();
+        }
         long now = nanos.getAsLong();
         List<String> live = bySchema.entrySet().stream()
                 .filter(each -> each.getValue().changedNanos().stream().anyMatch(at -> now - at < MAX_SILENCE_NANOS))
