@@ -169,8 +169,8 @@ public final class DirectAlerts {
     }
 
     /**
-     * Treats delayed writes like stalled writes, by raising the severity of a {@code WRITES_STALLED} problem to
-     * critical. A quorum-loss alert thus stays open if the quorum returns but no write completes.
+     * Makes a {@code WRITES_STALLED} problem critical. The problem has a lower severity while writes are only delayed.
+     * With the critical severity, the alert for a lost quorum stays open if the quorum returns but no write completes.
      */
     private static Problem delayAsStall(Problem problem) {
         return problem.code() == ProblemCode.WRITES_STALLED

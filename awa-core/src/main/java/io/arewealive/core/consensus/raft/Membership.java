@@ -88,12 +88,12 @@ public record Membership(
     }
 
     /**
-     * Returns the voters that decide if node {@code one} of a pair continues without {@code other}. Each majority-rule
-     * voter set that consists of exactly these two nodes is reduced to {@code one}.
+     * Returns the membership that applies while one node of a pair continues alone. Each majority-rule voter set that
+     * consists of exactly these two nodes is reduced to the survivor.
      */
-    Membership without(NodeId other, NodeId one) {
-        Set<NodeId> pair = Set.of(one, other);
-        SortedSet<NodeId> alone = new TreeSet<>(Set.of(one));
+    Membership without(NodeId other, NodeId survivor) {
+        Set<NodeId> pair = Set.of(survivor, other);
+        SortedSet<NodeId> alone = new TreeSet<>(Set.of(survivor));
         return new Membership(
                 rule == QuorumRule.MAJORITY && voters.equals(pair) ? alone : voters,
                 outgoingRule == QuorumRule.MAJORITY && outgoing.equals(pair) ? alone : outgoing,

@@ -202,8 +202,9 @@ final class Replica {
     }
 
     /**
-     * Records log replication from another node, and revokes the permission to decide alone: the other node is making
-     * decisions, and may have changed the voters more than once.
+     * Records that another node has replicated its log to this node. If this node was permitted to decide without the
+     * other voter of a pair, it loses that permission. The permission may be outdated, because the other node is making
+     * decisions and may have changed the voters several times.
      */
     private void remoteUpdateReceived() {
         excludedVoter = Optional.empty();

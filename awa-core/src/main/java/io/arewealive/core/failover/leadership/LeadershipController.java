@@ -49,7 +49,7 @@ public final class LeadershipController {
     private final Threads threads;
     private final ControllerContext context;
     private final Map<String, Participation> participations = new ConcurrentHashMap<>();
-    /** Leaderships whose work on this node is stopped by another process. */
+    /** The leaderships for which a separate process can stop this node's work; see {@link #participateGuarded}. */
     private final Set<String> externallyStopped = ConcurrentHashMap.newKeySet();
 
     /** The leases that this node holds for the leaderships in {@link #externallyStopped}. */

@@ -216,9 +216,9 @@ final class FenceRules {
     }
 
     /**
-     * Returns the next change that records a successful fence. The fence also covers other packages on the fenced host.
-     * Their presences are written first, one for each change. This package's presence is written last, because that
-     * write completes the fence.
+     * Returns the next write that records a successful fence. Each package has a {@link Presence} record that says
+     * whether the package may still run on the fenced host, and one write updates one such record. The records of the
+     * host's other packages come first. This package's record comes last, because writing it completes the fence.
      */
     private static Change succeeded(PackageStep step, Target done) {
         Presence presence = done.presence();

@@ -21,7 +21,10 @@ public interface TieBreaker extends AutoCloseable {
      */
     record Reading(Optional<TieBreakerRecord> record, long mark) {}
 
-    /** Reads the record, and creates the mark if the location is used for the first time. */
+    /**
+     * Reads the record, and the random number that identifies this tie-breaker ({@link Reading#mark}). Creates that
+     * number if the location has never been used.
+     */
     Reading read(UUID clusterId) throws Exception;
 
     /**

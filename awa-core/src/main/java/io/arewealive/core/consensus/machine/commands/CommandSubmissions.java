@@ -353,8 +353,8 @@ public final class CommandSubmissions implements MachinePart {
      */
     private void applyOrAwaitCopy(PendingCommand p, Outcome outcome, long index) {
         if (p.leaderReply.filter(done -> awaitingCopy.get(done.index()) == p).isPresent()) {
-            // Ignore this entry, because it is a duplicate: the command was sent twice. The reply is already waiting
-            // until the command's earlier entry is on a second disk.
+            // The command was sent twice, so ignore this duplicate entry. The client gets its reply when a second node
+            // has stored the command's first entry on disk.
             return;
         }
         if (outcome.isDone() && durableCopies.isAwaited(index) && hasClient(p)) {
