@@ -84,6 +84,12 @@ public final class AwaAutoConfiguration {
     }
 
     @Bean
+    @Conditional(IfEnabled.class)
+    static ClassPreloader awaClassPreloader() {
+        return new ClassPreloader();
+    }
+
+    @Bean
     static LeaderOnlyPostProcessor awaLeaderOnlyPostProcessor(ObjectProvider<TaskLifecycle> lifecycle) {
         return new LeaderOnlyPostProcessor(lifecycle);
     }
