@@ -73,6 +73,9 @@ public final class MeasurementNames {
     public static final String IDLE_MEMORY_EMBEDDED = "idle embedded node, resident memory";
     public static final String IDLE_THREADS_EMBEDDED = "idle embedded node, threads of the process";
     public static final String SPRING_START = "start of a Spring Boot application with JPA";
+    public static final String SPRING_MAIN_THREAD =
+            "start of a Spring Boot application with JPA, CPU of the main thread";
+    public static final String WITH_CLASS_ARCHIVE = ", with class data sharing";
     public static final String SPRING_JOINED = "start of a Spring Boot application with JPA, until its node has joined";
     public static final String FLOOR = "floor";
     public static final String CLUSTER_FORMATION = "from the last start until all show all Online";

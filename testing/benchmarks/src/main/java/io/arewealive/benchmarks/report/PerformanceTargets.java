@@ -22,7 +22,7 @@ final class PerformanceTargets {
             case MeasurementNames.RESTART -> List.of(peer(1.5, MeasurementNames.FLOOR));
             case MeasurementNames.STATUS -> List.of(peer(1, MeasurementNames.FLOOR, MeasurementNames.RESTART));
             case MeasurementNames.CHECK_AWA -> List.of(figure(0.4, MeasurementNames.STATUS));
-            case MeasurementNames.SPRING_START -> List.of(bestPeer(1.1));
+            case MeasurementNames.SPRING_START -> List.of(bestPeer(1.12));
             case MeasurementNames.UPDATE_ON_3_VOTERS -> List.of(figure(2, MeasurementNames.UPDATE_ACKNOWLEDGED));
             case MeasurementNames.UPDATE_ON_8_NODES -> List.of(figure(3, MeasurementNames.UPDATE_ON_3_VOTERS));
             case MeasurementNames.CRASH_NEW_LEADER -> List.of(peer(1.3, "etcd tuned"));

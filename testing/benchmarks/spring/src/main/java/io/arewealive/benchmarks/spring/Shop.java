@@ -1,6 +1,7 @@
 package io.arewealive.benchmarks.spring;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -10,7 +11,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A web application with JPA. Prints {@code READY} after its start and, if it has the starter, {@code JOINED} when its node has joined. */
+/**
+ * A web application with JPA. After its startup, it prints {@code READY} and the CPU time of its main thread in
+ * nanoseconds. If it has the starter, it prints {@code JOINED} when its node has joined.
+ */
 @SpringBootApplication(proxyBeanMethods = false)
 @RestController
 public class Shop {
@@ -33,6 +37,7 @@ public class Shop {
     public static void main(String... args) throws IOException, ReflectiveOperationException {
         ApplicationContext context = SpringApplication.run(Shop.class, args);
         System.out.println("READY");
+        System.out.println("MAIN_CPU " + ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
         if (ClassUtils.isPresent(AWA, Shop.class.getClassLoader()) && awaitJoined(context)) {
             System.out.println("JOINED");
         }
