@@ -179,8 +179,8 @@ public final class RemoteDriver implements AutoCloseable {
 
     /**
      * Passes the leadership state from a response to the driver, and updates the time until which the leadership is
-     * guaranteed. The guarantee counts from the response. To find the earliest possible time of the response, this
-     * method adds the server's waiting time to the time at which the request was sent.
+     * guaranteed. The server states the guarantee as a duration from the moment when it responded. That moment is
+     * unknown here, so this method assumes the earliest one: when the request was sent, plus the server's waiting time.
      */
     private synchronized void handleResponse(long sent, Attendance answer) {
         expiresNanos = sent + answer.waited().plus(answer.valid()).toNanos();

@@ -63,7 +63,7 @@ public interface KvView {
                     lastLease);
         }
 
-        /** Returns the totals with another number of leases. */
+        /** Returns a copy with the given number of leases and the given ID of the newest lease. */
         Totals withLeases(int standing, long newest) {
             return new Totals(revision, keys, bytes, ownBytes, standing, newest);
         }

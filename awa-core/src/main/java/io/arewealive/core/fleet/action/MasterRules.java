@@ -39,7 +39,7 @@ public record MasterRules(Map<String, ServiceRecord> states, Collection<Action> 
         return String.join(", ", names) + " are masters of the same group";
     }
 
-    /** Returns the queued actions that promote or demote a service in the group of the service with this key. */
+    /** Returns the queued promotions and demotions in the given service's group. */
     public List<Action> roleChanges(String key) {
         return actions.stream()
                 .filter(action -> action.order().type().role().isPresent()

@@ -23,8 +23,9 @@ record Sandbox(List<String> mounts) {
     }
 
     /**
-     * Returns true if the sandbox hides the path. A path that exists in a private /tmp does not count as hidden,
-     * because the private directory is on the same disk as the host's /tmp.
+     * Returns true if systemd hides the path from this process: the path is in an inaccessible directory, or is missing
+     * from the service's private /tmp. If the path exists in the private /tmp, a disk check gives the right result,
+     * because that directory is on the same disk as the host's /tmp.
      */
     boolean hides(Path path) {
         return mounts.stream()

@@ -30,8 +30,8 @@ final class ProbeResults {
     }
 
     /**
-     * Discards the confirmed state and confirms the next result without retries, because an action is changing the
-     * service.
+     * Called when an action changes the service. Discards the confirmed state, so that the next probe result is
+     * accepted immediately, without retries.
      */
     void expectChange() {
         confirmed = Optional.empty();

@@ -182,8 +182,8 @@ final class PresenceRules {
     }
 
     /**
-     * Returns the presence for a package that is not stopped although it should be. Keeps the first problem message,
-     * because each attempt may produce a different text.
+     * Returns the record that this node stores when a package should be stopped here, but is not. The record keeps its
+     * first problem message, because each attempt to stop the package may fail with a different text.
      */
     private static Presence stray(PackageStep step, Presence stored, State state, Presence.Run run, String why) {
         if (stored.state() == State.OVERRULED

@@ -51,8 +51,8 @@ final class DistantNodes {
      */
     void followLog(Predicate<NodeId> isRelayed) {
         boolean isRejoining = quorumReturn.isRejoining();
-        // Just after an election, let offline nodes stay offline even though the log still shows them as online.
-        // Neighbors relayed these losses during the election, and the new leader is about to record them.
+        // Just after an election, the log may still show a node as online that neighbors have reported as offline.
+        // Keep showing such a node as offline, because the new leader is about to record the failure.
         boolean keepsLosses = quorumReturn.isRepairing();
         quorumReturn.updateOwnSide();
         decisionsSeen.keySet().retainAll(context.liveness().nodes());
