@@ -25,7 +25,6 @@ public final class IdleFootprintBenchmark {
 
     private static final int RETAINED_CHANGES = 10_000;
     private static final String HEAP = "-Xmx64m";
-    private static final int SETTLE_MILLIS = 60_000;
 
     private final BenchmarkContext context;
 
@@ -74,7 +73,7 @@ public final class IdleFootprintBenchmark {
             String profile, List<Long> withMaster, List<Long> withoutMaster, List<Long> embedded, List<Long> hazelcast)
             throws IOException, InterruptedException {
         BaselineBarrier.await(context, "idle-settle-" + profile);
-        Thread.sleep(SETTLE_MILLIS);
+        Thread.sleep(context.options().settle().toMillis());
         Map<String, CpuUsage> usage = new LinkedHashMap<>();
         usage.put(MeasurementNames.IDLE_CPU, new CpuUsage(withMaster));
         usage.put(MeasurementNames.IDLE_CPU_WITHOUT_MASTER, new CpuUsage(withoutMaster));

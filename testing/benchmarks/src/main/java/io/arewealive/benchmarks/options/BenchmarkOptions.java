@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param benchmarks the benchmarks to run
  * @param profiles the AWA profiles to measure
  * @param rounds the base number of repetitions; some benchmarks use a multiple or a fraction of it
+ * @param settle how long idle nodes run before their resources are measured
  * @param idle how long the resources of idle servers are measured
  * @param busy how long false alarms are counted under CPU contention
  * @param busyServers the number of servers beside the busy threads
@@ -32,6 +33,7 @@ public record BenchmarkOptions(
         Set<BenchmarkType> benchmarks,
         List<String> profiles,
         int rounds,
+        Duration settle,
         Duration idle,
         Duration busy,
         int busyServers,
@@ -45,6 +47,7 @@ public record BenchmarkOptions(
             "only",
             "profile",
             "rounds",
+            "settle",
             "idle",
             "busy",
             "busy-servers",
@@ -85,6 +88,7 @@ public record BenchmarkOptions(
                 only.isEmpty() ? BenchmarkType.defaults() : BenchmarkType.parse(only),
                 parseProfiles(values.getOrDefault("profile", isHeadline ? "default" : "default,fast")),
                 parseNumber(values, "rounds", isHeadline ? 3 : 10),
+                Duration.ofSeconds(parseNumber(values, "settle", 60)),
                 Duration.ofSeconds(parseNumber(values, "idle", 60)),
                 Duration.ofMinutes(parseNumber(values, "busy", 10)),
                 parseNumber(values, "busy-servers", 3),
