@@ -117,6 +117,10 @@ class PlacedPackagesIT {
             Awa a = cluster.startAll(18_375, "a", "b", "c").node("a");
             write(a, PackageRecords.DEFINITIONS.key("db"), KvValue.of("{\"v\":1,\"prefer\":[\"c\"]}"));
             awaiting().until(() -> nodes(a).equals(Map.of("db", "c")));
+            // A closing node waits only if it knows another candidate, and c can start the package before there is one.
+            awaiting()
+                    .until(() -> cluster.node("c").status().sections().of(Section.PACKAGES).stream()
+                            .anyMatch(each -> each.candidates().size() == 3));
             Path gate = Files.createFile(directory.resolve("gate"));
 
             var closed = CompletableFuture.runAsync(cluster.nodes.remove("c")::close);
