@@ -93,7 +93,7 @@ final class ControllerSetup {
                 snapshots.latest(),
                 config.start().discovery().quorum(),
                 controllers.failover().hasWork()));
-        this.limit = new ConnectionLimit(threads, opened.storage().connections().toList(), requests);
+        this.limit = new ConnectionLimit(threads, opened.storage().connections(), requests);
         statusAssembler.setLocalProblems(() -> localProblems(opened.storage()));
         statusAssembler.setSources(
                 controllers.failover().leaderships()::drivers,

@@ -34,7 +34,7 @@ final class Storage implements AutoCloseable {
     private final AwaConfig config;
     private final AwaProvider.Plan plan;
     private final InstantSource wallClock;
-    private final Optional<HostConnections> discoveryConnections;
+    private final List<HostConnections> connections;
     private final Optional<HostConnections> tieBreakerConnections;
     private final Optional<DiscoveryTable> discoveryTable;
     private final SameNameClusters sameName;
@@ -65,13 +65,16 @@ final class Storage implements AutoCloseable {
         Optional<DataSource> tieBreaker = config.setting("awa.tie-breaker")
                 .filter("datasource"::equals)
                 .flatMap(unused -> plan.dataSource("awa.tie-breaker"));
-        discoveryConnections = discovery.map(source -> connect.apply(source, "discovery"));
+        Optional<HostConnections> discoveryConnections = discovery.map(source -> connect.apply(source, "discovery"));
         tieBreakerConnections = tieBreaker.equals(discovery)
                 ? discoveryConnections
                 : tieBreaker.map(source -> connect.apply(source, "witness"));
+        connections = Stream.concat(discoveryConnections.stream(), tieBreakerConnections.stream())
+                .distinct()
+                .toList();
         sameName = new SameNameClusters(config.identity().cluster(), threads::nowNanos);
-        discoveryTable = discoveryConnections.map(connections -> new DiscoveryTable(
-                connections,
+        discoveryTable = discoveryConnections.map(database -> new DiscoveryTable(
+                database,
                 config.identity().cluster(),
                 settings.createsTable(),
                 settings.schema(),
@@ -86,21 +89,18 @@ final class Storage implements AutoCloseable {
     /** Returns the problems with the application's connection pools and database. */
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
-        if (discoveryConnections.isPresent() || tieBreakerConnections.isPresent()) {
-            connections().forEach(each -> each.problem().ifPresent(problems::add));
-        }
+        connections.forEach(each -> each.problem().ifPresent(problems::add));
         sameName.problem().ifPresent(problems::add);
         return problems;
     }
 
-    Stream<HostConnections> connections() {
-        return Stream.concat(discoveryConnections.stream(), tieBreakerConnections.stream())
-                .distinct();
+    List<HostConnections> connections() {
+        return connections;
     }
 
     @Override
     public void close() {
-        connections().forEach(HostConnections::close);
+        connections.forEach(HostConnections::close);
     }
 
     /** Returns a supplier that opens the tie-breaker, if there is a tie-breaker. */

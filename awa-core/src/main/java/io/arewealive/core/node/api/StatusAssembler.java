@@ -24,7 +24,6 @@ import io.arewealive.core.fleet.registry.UnreadableRecords;
 import io.arewealive.core.packages.ColocatedPackages;
 import io.arewealive.core.packages.PackageProblems;
 import io.arewealive.core.packages.RecentOverlaps;
-import io.arewealive.core.packages.records.PackageRecords;
 import io.arewealive.core.packages.rules.PackageSection;
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.core.problems.WriteFailures;
@@ -355,10 +354,10 @@ public final class StatusAssembler {
 
     private List<PackageStatus> packages(
             RecordSnapshot now, List<LeadershipStatus> leaderships, ClusterStatus status, List<Problem> added) {
-        if (PackageRecords.names(now).isEmpty()) {
-            return List.of();
-        }
         List<PackageStatus> packages = PackageSection.read(now, leaderships, status);
+        if (packages.isEmpty()) {
+            return packages;
+        }
         added.addAll(PackageProblems.of(packages, now, status, wording(status)));
         added.addAll(RecentOverlaps.of(packages, snapshots.latest().clusterEvents(), added, clusterTime(now, status)));
         return packages;
