@@ -16,8 +16,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Measures the time from the start of a JVM until a Spring Boot application with JPA is ready, alternately with and without the starter, and with and without class data sharing. As in a
- * deployment, the new instance joins one that already runs.
+ * Measures the time from the start of a JVM until a Spring Boot application with JPA is ready, alternately with and
+ * without the starter, and with and without class data sharing. As in a deployment, the new instance joins one that
+ * already runs.
  */
 public final class SpringStartBenchmark {
 
