@@ -28,20 +28,22 @@ final class Connection implements AutoCloseable {
     private static final Pattern REGISTRY = Pattern.compile("/jndi/rmi://([^/]+)/.*");
 
     private final String server;
+    private final BeanSearch search;
     private final Deadlines deadlines;
     private final JMXConnector connector;
     private final MBeanServerConnection connection;
     private volatile ObjectName cluster;
 
-    private Connection(String server, Deadlines calls, JMXConnector connector) throws Exception {
+    private Connection(String server, BeanSearch search, Deadlines calls, JMXConnector connector) throws Exception {
         this.server = server;
+        this.search = search;
         this.deadlines = calls;
         this.connector = connector;
         this.connection = connector.getMBeanServerConnection();
-        this.cluster = BeanSearch.cluster(connection, server);
+        this.cluster = search.cluster(connection, server);
     }
 
-    static Connection open(RemoteServer to, Duration timeout) {
+    static Connection open(RemoteServer to, BeanSearch search, Duration timeout) {
         JMXServiceURL url = to.address();
         var server = label(url);
         var calls = new Deadlines(server);
@@ -49,7 +51,7 @@ final class Connection implements AutoCloseable {
             return calls.callWithin("connect", timeout, () -> {
                 var connector = connect(url, environment(to, timeout));
                 try {
-                    var opened = new Connection(server, calls, connector);
+                    var opened = new Connection(server, search, calls, connector);
                     calls.requireOpen();
                     return opened;
                 } catch (Exception e) {
@@ -110,7 +112,7 @@ final class Connection implements AutoCloseable {
             try {
                 return call.invoke(BeanSearch.sibling(cluster, type));
             } catch (InstanceNotFoundException e) {
-                cluster = BeanSearch.cluster(connection, server);
+                cluster = search.cluster(connection, server);
                 return call.invoke(BeanSearch.sibling(cluster, type));
             }
         });

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 final class Link implements AutoCloseable {
 
     private final List<? extends Supplier<RemoteServer>> servers;
+    private final BeanSearch search;
     private final Duration timeout;
     private final RemoteIds ids = new RemoteIds();
     private final ReentrantLock connecting = new ReentrantLock();
@@ -28,17 +29,18 @@ final class Link implements AutoCloseable {
     private volatile boolean closed;
     private int next;
 
-    private Link(List<? extends Supplier<RemoteServer>> servers, Duration timeout) {
+    private Link(List<? extends Supplier<RemoteServer>> servers, BeanSearch search, Duration timeout) {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("at least one server is required");
         }
         this.servers = List.copyOf(servers);
+        this.search = search;
         this.timeout = timeout;
     }
 
     /** Connects to the first server that is reachable. */
-    static Link open(List<? extends Supplier<RemoteServer>> servers, Duration timeout) {
-        var link = new Link(servers, timeout);
+    static Link open(List<? extends Supplier<RemoteServer>> servers, BeanSearch search, Duration timeout) {
+        var link = new Link(servers, search, timeout);
         link.connection(timeout.multipliedBy(servers.size()));
         return link;
     }
@@ -50,7 +52,7 @@ final class Link implements AutoCloseable {
 
     /** Creates a link to the same servers, with its own connection and threads. The new link connects on first use. */
     Link copy() {
-        return new Link(servers, timeout);
+        return new Link(servers, search, timeout);
     }
 
     CommandId newCommandId() {
@@ -170,7 +172,7 @@ final class Link implements AutoCloseable {
             throw new RemoteAwaException(Reason.NOT_REACHABLE, "the connection is closed");
         }
         RemoteServer server = server();
-        var opened = Connection.open(server, left.compareTo(timeout) < 0 ? left : timeout);
+        var opened = Connection.open(server, search, left.compareTo(timeout) < 0 ? left : timeout);
         replace(opened);
         if (closed) {
             opened.close();

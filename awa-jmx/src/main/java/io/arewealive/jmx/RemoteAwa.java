@@ -92,7 +92,22 @@ public final class RemoteAwa implements Server {
      * @throws RemoteAwaException if none of the servers can be reached
      */
     public static RemoteAwa connect(List<? extends Supplier<RemoteServer>> servers, Duration timeout) {
-        return new RemoteAwa(Link.open(servers, timeout), new RemotePollers(), "");
+        return new RemoteAwa(Link.open(servers, BeanSearch.ONLY_NODE, timeout), new RemotePollers(), "");
+    }
+
+    /**
+     * Connects to a specific node in a JVM that may run several nodes.
+     *
+     * @param server requested again before every connection, because the address or password may have changed
+     * @param cluster the name of the node's cluster
+     * @param node the name of the node; it is ignored if the JVM runs only one node of that cluster
+     * @param timeout the timeout for connecting and for each response; 1 ms to 1 min
+     * @throws RemoteAwaException if the server cannot be reached, does not run that node, or denies access
+     */
+    public static RemoteAwa connectToNode(
+            Supplier<RemoteServer> server, String cluster, String node, Duration timeout) {
+        return new RemoteAwa(
+                Link.open(List.of(server), BeanSearch.of(cluster, node), timeout), new RemotePollers(), "");
     }
 
     @Override

@@ -164,7 +164,7 @@ public final class RemoteDriver implements AutoCloseable {
     private Link link() {
         synchronized (linkLock) {
             if (link.isEmpty()) {
-                link = Optional.of(Link.open(List.of(server), TIMEOUT));
+                link = Optional.of(Link.open(List.of(server), BeanSearch.ONLY_NODE, TIMEOUT));
             }
             return link.get();
         }

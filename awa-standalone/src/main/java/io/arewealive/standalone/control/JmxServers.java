@@ -1,6 +1,7 @@
 package io.arewealive.standalone.control;
 
 import io.arewealive.core.base.files.Ownership;
+import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.RemoteAwaException.Reason;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Finds servers by the files in their data directories, and connects to them with JMX. */
@@ -42,10 +44,17 @@ public final class JmxServers implements Servers {
         var files = new RunFiles(data);
         access(files, data);
         try {
-            return withAuthor(RemoteAwa.connect(List.of(() -> access(files, data)), timeout));
+            return withAuthor(connect(() -> access(files, data), data, timeout));
         } catch (RemoteAwaException e) {
             throw hasEnded(files) ? withoutServer(data, e) : e;
         }
+    }
+
+    /** An application can run several nodes, so an embedded node is selected by the names in its data directory. */
+    private RemoteAwa connect(Supplier<RemoteServer> server, Path data, Duration timeout) {
+        Optional<KnownNodes> embedded = isEmbedded(data) ? KnownNodes.read(data) : Optional.empty();
+        return embedded.map(known -> RemoteAwa.connectToNode(server, known.cluster(), known.self(), timeout))
+                .orElseGet(() -> RemoteAwa.connect(List.of(server), timeout));
     }
 
     private static RuntimeException withoutServer(Path data, RemoteAwaException e) {

@@ -42,17 +42,21 @@ class EmbeddedCommandsIT {
 
     /** Starts the service in its own JVM, with its output in the file "log" of the home directory. */
     static Process startService(Path home, Path data) throws IOException {
-        List<String> command = LoopbackOnly.confine(List.of(
+        return startMain(home, EmbeddedCommandsIT.class, data.toString(), Integer.toString(Ports.free()));
+    }
+
+    /** Like {@link #startService}, for another main class. */
+    static Process startMain(Path home, Class<?> main, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx96m",
                 "-cp",
                 System.getProperty("java.class.path"),
-                EmbeddedCommandsIT.class.getName(),
-                data.toString(),
-                Integer.toString(Ports.free())));
-        return Launcher.builder(home, command)
+                main.getName()));
+        command.addAll(List.of(arguments));
+        return Launcher.builder(home, LoopbackOnly.confine(command))
                 .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("log").toFile())

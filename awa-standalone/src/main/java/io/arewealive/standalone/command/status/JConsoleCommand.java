@@ -42,7 +42,7 @@ public final class JConsoleCommand implements Callable<Integer> {
         JConsoleProgram program = JConsoleProgram.find(shell.sources().get());
         Path directory = new DataDirectoryFinder(shell.sources(), config).findServer(data, shell.servers());
         // Test the connection to a standalone server first, because JConsole would not say why a connection fails. Skip
-        // this test for an application, which may run several nodes: only the AWA tab supports that. For an
+        // this test for an application, whose node may still be starting: the AWA tab waits for it. For an
         // application, attaching to its JVM below serves as the test.
         if (!shell.servers().isEmbedded(directory)) {
             shell.servers().of(directory, CONNECT_TIMEOUT).close();
