@@ -50,6 +50,7 @@ final class ManagementInterfaces implements AutoCloseable {
 
     private final Map<NodeExtension, Context> contexts = new LinkedHashMap<>();
     private final Map<NodeExtension, AutoCloseable> opened = new LinkedHashMap<>();
+    private final List<NodeExtension> pending = new ArrayList<>();
     private final StatusAssembler statusAssembler;
     private final Threads threads;
     private final DelayedInterfaces delayed;
@@ -136,17 +137,28 @@ final class ManagementInterfaces implements AutoCloseable {
             contexts.put(extension, context);
             Optional<ApplicationStart> start = plan.resource(ApplicationStart.class);
             if (start.isPresent() && extension.canOpenLate()) {
-                openAfter(start.get(), extension);
+                openInBackground(start.get(), extension);
             } else {
                 openIfEnabled(extension);
             }
         }
     }
 
-    private void openAfter(ApplicationStart start, NodeExtension extension) {
-        Thread thread = threads.single("awa-open-" + threads.node(), () -> openIfEnabled(extension));
-        var unused = start.completion()
-                .thenRun(threads.reportingFailures("the opening of " + extension.name(), thread::start));
+    /**
+     * Opens an interface while the application starts. The thread that completes the startup waits for this object's
+     * monitor, so the interface is open when the application reports that it is ready.
+     */
+    private void openInBackground(ApplicationStart start, NodeExtension extension) {
+        pending.add(extension);
+        Runnable open = () -> openIfPending(extension);
+        threads.single("awa-open-" + threads.node(), open).start();
+        var unused = start.completion().thenRun(threads.reportingFailures("the opening of " + extension.name(), open));
+    }
+
+    private synchronized void openIfPending(NodeExtension extension) {
+        if (pending.remove(extension)) {
+            openIfEnabled(extension);
+        }
     }
 
     /**
