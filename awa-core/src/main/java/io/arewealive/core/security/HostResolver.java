@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Resolves the host names of nodes as other machines would.
@@ -38,6 +39,14 @@ public record HostResolver(String bind) {
             return external;
         }
         return own.isAnyLocalAddress() ? all : List.of(own);
+    }
+
+    /**
+     * Returns true if this machine resolves a host name only to loopback, so that it cannot tell which address other
+     * machines get for the name.
+     */
+    public static boolean isOnlyAlias(String host) throws UnknownHostException {
+        return Stream.of(InetAddress.getAllByName(host)).allMatch(address -> isAlias(host, address));
     }
 
     /** Returns the first address that {@link #resolve} returns. */

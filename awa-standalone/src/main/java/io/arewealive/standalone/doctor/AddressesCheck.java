@@ -4,6 +4,8 @@ import io.arewealive.config.Setting;
 import io.arewealive.core.security.HostResolver;
 import io.arewealive.core.security.OwnAddress;
 import io.arewealive.core.settings.AwaConfig;
+import io.arewealive.core.settings.types.HostPort;
+import io.arewealive.node.Node;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -79,11 +81,22 @@ final class AddressesCheck {
             boolean loopback = new HostResolver(config.network().bind())
                     .advertised(host, List.of())
                     .isLoopbackAddress();
-            return loopback && !config.network().isLoopback()
-                    ? Finding.fail(
+            if (config.network().isLoopback()) {
+                return Finding.ok(SUBJECT, whole);
+            }
+            if (loopback) {
+                return Finding.fail(
+                        SUBJECT,
+                        whole + ", a loopback address that other machines cannot reach",
+                        "set " + BIND + " and " + HOST + " to an address of this machine");
+            }
+            return HostResolver.isOnlyAlias(host)
+                    ? Finding.ok(
                             SUBJECT,
-                            whole + ", a loopback address that other machines cannot reach",
-                            "set " + BIND + " and " + HOST + " to an address of this machine")
+                            said + "; its DNS record was not checked, because the name means loopback on this machine."
+                                    + " To check it, run on another server: awa doctor --peer "
+                                    + Node.address(
+                                            host, config.identity().port().orElse(HostPort.DEFAULT_PORT)))
                     : Finding.ok(SUBJECT, whole);
         } catch (UnknownHostException e) {
             return Finding.fail(

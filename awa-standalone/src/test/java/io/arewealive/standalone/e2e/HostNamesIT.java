@@ -65,18 +65,26 @@ class HostNamesIT {
     @ValueSource(strings = {"", "AWA_BIND=0.0.0.0"})
     void serverJoinsUnderItsHostName(String variable) {
         String[] variables = variable.isEmpty() ? new String[0] : new String[] {variable};
-        done(1, "init", "--name", "db-1", "--host", "db-1.test");
-        start(1, variables, "--first").awaitServing();
-        String invitation = done(1, "join-token", "create").strip();
-        String token = invitation.substring(invitation.lastIndexOf(' ') + 1);
+        formCluster(variables);
 
-        done(2, "join", "db-1.test:7800", "--token", token, "--name", "db-2", "--host", "db-2.test");
-        start(2, variables);
-
-        awaitBothOnline();
         String findings = run(2, "doctor").out();
         assertTrue(findings.contains("the local server responds at db-2.test:7800"), findings);
         assertFalse(findings.contains("cannot reach"), findings);
+        assertTrue(findings.contains("run on another server: awa doctor --peer db-2.test:7800"), findings);
+    }
+
+    @Test
+    void statusNamesHostThatCannotBeResolved() throws IOException {
+        formCluster(new String[0]);
+        servers.forEach(LaunchedServer::kill9);
+        String hosts = Files.readString(file(1, "hosts"));
+        Files.writeString(file(1, "hosts"), hosts.replace("db-2.test", "other.test"));
+
+        start(1, new String[0]).awaitServing();
+
+        awaitInStatus("-> db-1 cannot resolve the name db-2.test");
+        Files.writeString(file(1, "hosts"), hosts);
+        awaitInStatus("-> start it at db-2.test:7800");
     }
 
     @Test
@@ -100,6 +108,25 @@ class HostNamesIT {
         String findings = run(1, "doctor").out();
 
         assertTrue(findings.contains("a loopback address that other machines cannot reach"), findings);
+    }
+
+    private void formCluster(String[] variables) {
+        done(1, "init", "--name", "db-1", "--host", "db-1.test");
+        start(1, variables, "--first").awaitServing();
+        String invitation = done(1, "join-token", "create").strip();
+        String token = invitation.substring(invitation.lastIndexOf(' ') + 1);
+
+        done(2, "join", "db-1.test:7800", "--token", token, "--name", "db-2", "--host", "db-2.test");
+        start(2, variables);
+
+        awaitBothOnline();
+    }
+
+    private void awaitInStatus(String text) {
+        await().atMost(LaunchedServer.LONGEST).untilAsserted(() -> {
+            String status = run(1, "status").out();
+            assertTrue(status.contains(text), status);
+        });
     }
 
     private void awaitBothOnline() {

@@ -48,7 +48,12 @@ public final class JoinStatus {
         this.nextNanos = context.nanos() + TIMEOUT_NANOS;
     }
 
-    /** Sets the addresses in {@code awa.join} whose names cannot be resolved. */
+    /** Returns true if the last lookup of the host name in this address has failed. */
+    public boolean isUnresolved(String address) {
+        return unresolvedAddresses.contains(address);
+    }
+
+    /** Sets the addresses in {@code awa.join} and in the node table whose names cannot be resolved. */
     void namesUnknown(Set<String> addresses) {
         unresolvedAddresses = addresses;
         context.changes().changed();

@@ -339,7 +339,7 @@ public final class StatusProblems {
                         node.lifetime() == Lifetime.PERMANENT ? Severity.CRITICAL : Severity.WARNING,
                         node.name(),
                         "offline since " + node.since() + ": " + node.reason(),
-                        isMismatched ? CHECK_THIS_NODE : offlineRemedy(node)));
+                        isMismatched ? CHECK_THIS_NODE : nameHint(node) + offlineRemedy(node)));
             case LEFT ->
                 found.add(new Problem(
                         ProblemCode.NODE_LEFT,
@@ -354,8 +354,18 @@ public final class StatusProblems {
                         node.name(),
                         context.setup().self().name() + " has had no contact with it at " + node.address() + ": "
                                 + node.reason(),
-                        isMismatched ? CHECK_THIS_NODE : "start it at " + node.address() + orDelete(node)));
+                        isMismatched
+                                ? CHECK_THIS_NODE
+                                : nameHint(node) + "start it at " + node.address() + orDelete(node)));
         }
+    }
+
+    /** Returns the beginning of a remedy if the node's host name cannot be resolved, or else an empty string. */
+    private String nameHint(NodeStatus node) {
+        return joinStatus.isUnresolved(node.address())
+                ? context.setup().self().name() + " cannot resolve the name " + node.host()
+                        + "; if the node is running, check its DNS record and the name servers; otherwise "
+                : "";
     }
 
     private String offlineRemedy(NodeStatus node) {
