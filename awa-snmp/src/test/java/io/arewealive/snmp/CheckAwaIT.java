@@ -285,6 +285,16 @@ class CheckAwaIT {
     }
 
     @Test
+    void reportsNodeThatHasNotJoined() throws Exception {
+        awa.updateStatus(List.of(), false);
+
+        Tool check = check("127.0.0.1:" + port, "-w offline=999999 --quorum ok");
+
+        assertTrue(check.out().startsWith("AWA OK - demo: the node answers, but has not joined"), check::out);
+        assertEquals(2, check("127.0.0.1:" + port, "-t 5").exitCode());
+    }
+
+    @Test
     void ignoresWarningsOfNetSnmp(@TempDir Path conf) throws Exception {
         Files.writeString(conf.resolve("snmp.conf"), "garbage\nunknownTok 1\n");
 
