@@ -72,6 +72,16 @@ class Application:
         if screenshots.DIRECTORY:
             screenshots.of_dashboard(lab, zabbix, zabbix.hosts[self.name, "SNMP"], f"zabbix-application-{state}")
 
+    def expect_in_zabbix_by_jmx(self, *texts: str, hold: int = 0) -> None:
+        """Waits until the JMX template has raised exactly these events, and checks that it stays so for some seconds."""
+        def matches() -> bool:
+            events = zabbix.reports(self.name, "JMX")
+            return len(events) == len(texts) and all(map(str.__contains__, events, texts))
+
+        wait(f"{self.name} in Zabbix by JMX: {texts}", matches, 400, state=self.reports)
+        time.sleep(hold)
+        assert matches(), (self.name, self.reports())
+
     def expect_in_nagios(self, *texts: str) -> None:
         """Waits until Nagios has sent exactly these notifications."""
         def matches() -> bool:
@@ -96,6 +106,17 @@ def crash(application: Application) -> None:
     application.expect_in_nagios("instance-lost", RECOVERY, "cannot query any server")
     application.expect_on_dashboards({"awa.status": "3"})
     application.capture("unreachable")
+    application.expect_in_zabbix_by_jmx("instance-lost", RECOVERY, "no server answers", hold=90)
+
+
+def shutdown(application: Application) -> None:
+    """A planned outage of the only instance causes only a warning."""
+    application.add("-Dmaintenance=true")
+    application.remove(0).terminate()
+    application.expect(hold=100)
+    for process in application.instances.values():
+        process.kill()
+    application.expect_in_zabbix_by_jmx("the JMX port does not answer")
 
 
 def interrupt(application: Application, begin: Callable[[str, subprocess.Popen[str]], None], end: Callable[[str, subprocess.Popen[str]], None]) -> None:
@@ -203,7 +224,7 @@ def maintenance(application: Application) -> None:
 lab = Lab()
 shared, separate = Postgres(lab, 5439), Postgres(lab, 5440)
 zabbix = Zabbix(lab, shared)
-sizes = {crash: 3, job: 2, outage: 2, pool: 2, update: 3, maintenance: 2, hang: 2, cable: 2, task: 2, window: 1}
+sizes = {crash: 3, job: 2, outage: 2, pool: 2, update: 3, maintenance: 2, hang: 2, cable: 2, task: 2, window: 1, shutdown: 1}
 applications = {scenario: Application(scenario.__name__, number, separate if scenario is outage else shared, size)
                 for number, (scenario, size) in enumerate(sizes.items(), 1)}
 names = [each.name for each in applications.values()]

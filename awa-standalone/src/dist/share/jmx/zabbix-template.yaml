@@ -1,7 +1,7 @@
 # For Zabbix 6.0 and newer, over its Java gateway and the JMX port of a server (awa.jmx.port) or an application (docs/zabbix.md).
 zabbix_export:
   version: '6.0'
-  date: '2027-01-02T00:00:00Z'
+  date: '2027-01-05T00:00:00Z'
   groups:
     - uuid: a571c0d144b14fd4a87a9d9b2aa9fcd6
       name: Templates/Applications
@@ -47,7 +47,7 @@ zabbix_export:
                   }
 
                   var beans = {}, lines = [], codes = [], subjects = [], count = 0, expected = '{$AWA.CLUSTER}', others = [];
-                  var health = 0, jobs = {}, lost = 0, online = 0;
+                  var health = 0, jobs = {}, lost = 0, online = 0, maintenance = 0;
                   JSON.parse(value).forEach(function (attribute) {
                     (beans[attribute.object] = beans[attribute.object] || {})[attribute.name] = attribute.value;
                   });
@@ -60,6 +60,7 @@ zabbix_export:
                       var fields = line.split('\t'), code = fields[0], severity = fields[1], subject = fields[2];
                       if (!severity) codes.push({'{#CLUSTER}': bean.Name, '{#CODE}': code});
                       if (code === 'maintenance' && subject === 'cluster') inMaintenance = true;
+                      if (code === 'maintenance' && (subject === 'cluster' || subject === bean.Viewer)) maintenance = 1;
                       if (!severity || severity === 'info') return;
                       var text = subject + ': ' + fields[3] + ' [' + code + ']; ' + fields[4];
                       count++;
@@ -81,7 +82,7 @@ zabbix_export:
                   else if (others.length) lines.push('expected=the cluster ' + others.join(', ') + ' answers, not ' + expected);
                   // An earlier version has no such bean. Its triggers then follow the states alone.
                   if (!lines.length) lines.push('no bean=unknown');
-                  return lines.concat('count=' + count, 'codes=' + JSON.stringify(codes), 'subjects=' + JSON.stringify(subjects)).join('\n');
+                  return lines.concat('maintenance=' + maintenance, 'count=' + count, 'codes=' + JSON.stringify(codes), 'subjects=' + JSON.stringify(subjects)).join('\n');
         - uuid: 5b349e63069540a38d98d6394c954cac
           name: 'AWA: alarm of another cluster'
           type: DEPENDENT
@@ -124,11 +125,31 @@ zabbix_export:
             key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
           triggers:
             - uuid: d2477cec10b24efbbbf7e52305363228
-              expression: 'nodata(/AWA by JMX/awa.problem.count,3m)=1 and "{$AWA.PROBLEMS}"<>"own"'
+              expression: 'nodata(/AWA by JMX/awa.problem.count,4m)=1 and "{$AWA.PROBLEMS}"<>"own"'
               name: 'AWA: the JMX port does not answer'
               opdata: 'Problems at the last answer: {ITEM.LASTVALUE1}'
               priority: WARNING
               tags: [{tag: scope, value: availability}]
+              description: 'The node is in maintenance, has never answered, or refuses the requests of the Java gateway.'
+              dependencies:
+                - name: 'AWA: no server answers'
+                  expression: 'nodata(/AWA by JMX/awa.problem.count,3m)=1 and count(/AWA by JMX/awa.maintenance,#1,"eq","0")=1 and "{$AWA.PROBLEMS}"<>"own"'
+        - uuid: 89ea16558a2e44b1b0472afe41c95ce9
+          name: 'AWA: maintenance'
+          type: DEPENDENT
+          key: awa.maintenance
+          tags: [{tag: component, value: cluster}]
+          delay: '0'
+          history: 7d
+          trends: '0'
+          description: '1 if the polled node or its cluster is in maintenance.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^maintenance=(.*)'
+                - \1
+          master_item:
+            key: 'jmx.get[attributes,"io.arewealive:type=Health,*"]'
         - uuid: bc426da1295b4e6cac107983b36e3cc6
           name: 'AWA: nodes in this process'
           type: JMX
@@ -865,3 +886,11 @@ zabbix_export:
         - macro: '{$AWA.JMX.PASSWORD}'
           type: SECRET_TEXT
           description: 'Its password.'
+  triggers:
+    - uuid: 7a9ec087106c47ab994fc21836255761
+      expression: 'nodata(/AWA by JMX/awa.problem.count,3m)=1 and count(/AWA by JMX/awa.maintenance,#1,"eq","0")=1 and "{$AWA.PROBLEMS}"<>"own"'
+      name: 'AWA: no server answers'
+      opdata: 'Problems at the last answer: {ITEM.LASTVALUE1}'
+      event_name: 'AWA: no server answers at the JMX port of {HOST.CONN}; the state of the cluster is unknown'
+      priority: HIGH
+      tags: [{tag: scope, value: availability}]
