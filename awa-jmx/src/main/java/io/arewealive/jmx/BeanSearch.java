@@ -2,12 +2,14 @@ package io.arewealive.jmx;
 
 import io.arewealive.jmx.RemoteAwaException.Reason;
 import io.arewealive.jmx.bean.BeanNames;
+import io.arewealive.node.NodeId;
 import java.io.IOException;
 import java.util.Hashtable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.JMRuntimeException;
 import javax.management.MBeanServerConnection;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
@@ -18,15 +20,15 @@ final class BeanSearch {
     /** Requires that the JVM runs exactly one node. */
     static final BeanSearch ONLY_NODE = new BeanSearch(Optional.empty());
 
-    private final Optional<BeanNames> wanted;
+    private final Optional<NodeId> wanted;
 
-    private BeanSearch(Optional<BeanNames> wanted) {
+    private BeanSearch(Optional<NodeId> wanted) {
         this.wanted = wanted;
     }
 
-    /** Selects the JVM's node in this cluster. The node name matters only if the JVM runs several such nodes. */
-    static BeanSearch of(String cluster, String node) {
-        return new BeanSearch(Optional.of(new BeanNames(cluster, node)));
+    /** Selects the node with this id. */
+    static BeanSearch of(NodeId node) {
+        return new BeanSearch(Optional.of(node));
     }
 
     /** Returns the name of the MBean of type Cluster. */
@@ -38,7 +40,7 @@ final class BeanSearch {
                     server + " responds, but runs no AWA node, or one with JMX disabled" + " (awa.jmx.enabled)");
         }
         if (wanted.isPresent()) {
-            found = select(found, wanted.get(), server);
+            return select(connection, found, wanted.get(), server);
         }
         if (found.size() > 1) {
             throw new RemoteAwaException(
@@ -49,21 +51,25 @@ final class BeanSearch {
         return found.iterator().next();
     }
 
-    private static Set<ObjectName> select(Set<ObjectName> found, BeanNames wanted, String server) {
-        ObjectName exact = wanted.of("Cluster");
-        if (found.contains(exact)) {
-            return Set.of(exact);
+    private static ObjectName select(
+            MBeanServerConnection connection, Set<ObjectName> found, NodeId node, String server) throws IOException {
+        for (ObjectName cluster : found) {
+            if (belongsTo(connection, cluster, node)) {
+                return cluster;
+            }
         }
-        Set<ObjectName> ofCluster = found.stream()
-                .filter(name -> exact.getKeyProperty("cluster").equals(name.getKeyProperty("cluster")))
-                .collect(Collectors.toSet());
-        if (ofCluster.isEmpty()) {
-            throw new RemoteAwaException(
-                    Reason.NO_NODE,
-                    server + " responds, but its node of the cluster " + wanted.cluster()
-                            + " has stopped or has JMX disabled (awa.jmx.enabled)");
+        throw new RemoteAwaException(
+                Reason.NO_NODE,
+                server + " responds, but the node " + node + " has stopped or has JMX disabled (awa.jmx.enabled)");
+    }
+
+    private static boolean belongsTo(MBeanServerConnection connection, ObjectName cluster, NodeId node)
+            throws IOException {
+        try {
+            return node.toString().equals(connection.getAttribute(cluster, "NodeId"));
+        } catch (JMException | JMRuntimeException e) {
+            return false; // the MBean's node has stopped since the query
         }
-        return ofCluster;
     }
 
     /** Returns the name of the MBean of another type that belongs to the same node. */

@@ -15,6 +15,7 @@ import io.arewealive.jmx.shape.ClusterStatusShape;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
+import io.arewealive.node.NodeId;
 import io.arewealive.node.NodeTable;
 import io.arewealive.status.ClusterStatus;
 import java.time.Duration;
@@ -99,15 +100,12 @@ public final class RemoteAwa implements Server {
      * Connects to a specific node in a JVM that may run several nodes.
      *
      * @param server requested again before every connection, because the address or password may have changed
-     * @param cluster the name of the node's cluster
-     * @param node the name of the node; it is ignored if the JVM runs only one node of that cluster
+     * @param node the id of the node
      * @param timeout the timeout for connecting and for each response; 1 ms to 1 min
      * @throws RemoteAwaException if the server cannot be reached, does not run that node, or denies access
      */
-    public static RemoteAwa connectToNode(
-            Supplier<RemoteServer> server, String cluster, String node, Duration timeout) {
-        return new RemoteAwa(
-                Link.open(List.of(server), BeanSearch.of(cluster, node), timeout), new RemotePollers(), "");
+    public static RemoteAwa connectToNode(Supplier<RemoteServer> server, NodeId node, Duration timeout) {
+        return new RemoteAwa(Link.open(List.of(server), BeanSearch.of(node), timeout), new RemotePollers(), "");
     }
 
     @Override

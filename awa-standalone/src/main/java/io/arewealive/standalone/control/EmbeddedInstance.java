@@ -2,7 +2,10 @@ package io.arewealive.standalone.control;
 
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.jmx.RemoteServer;
+import io.arewealive.node.NodeId;
+import io.arewealive.show.FailureText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +34,17 @@ record EmbeddedInstance(long pid, Path data) {
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty(); // the directory was never used, or this user cannot read it
+        }
+    }
+
+    /** Returns the id of the node, which tells it apart from other nodes in the same JVM. */
+    NodeId node() {
+        try {
+            return DataDirectory.readNodeId(data);
+        } catch (IOException e) {
+            throw unreachable(
+                    "cannot read the node's identity (" + FailureText.of(e) + "); if the node is starting, try again",
+                    e);
         }
     }
 

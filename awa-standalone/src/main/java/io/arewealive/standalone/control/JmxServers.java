@@ -1,7 +1,6 @@
 package io.arewealive.standalone.control;
 
 import io.arewealive.core.base.files.Ownership;
-import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.jmx.RemoteAwa;
 import io.arewealive.jmx.RemoteAwaException;
 import io.arewealive.jmx.RemoteAwaException.Reason;
@@ -43,18 +42,16 @@ public final class JmxServers implements Servers {
     public Server of(Path data, Duration timeout) {
         var files = new RunFiles(data);
         access(files, data);
+        Supplier<RemoteServer> server = () -> access(files, data); // the address changes if the process restarts
+        Optional<EmbeddedInstance> embedded = EmbeddedInstance.of(data);
         try {
-            return withAuthor(connect(() -> access(files, data), data, timeout));
+            return withAuthor(
+                    embedded.isPresent()
+                            ? RemoteAwa.connectToNode(server, embedded.get().node(), timeout)
+                            : RemoteAwa.connect(List.of(server), timeout));
         } catch (RemoteAwaException e) {
             throw hasEnded(files) ? withoutServer(data, e) : e;
         }
-    }
-
-    /** An application can run several nodes, so an embedded node is selected by the names in its data directory. */
-    private RemoteAwa connect(Supplier<RemoteServer> server, Path data, Duration timeout) {
-        Optional<KnownNodes> embedded = isEmbedded(data) ? KnownNodes.read(data) : Optional.empty();
-        return embedded.map(known -> RemoteAwa.connectToNode(server, known.cluster(), known.self(), timeout))
-                .orElseGet(() -> RemoteAwa.connect(List.of(server), timeout));
     }
 
     private static RuntimeException withoutServer(Path data, RemoteAwaException e) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,25 +28,32 @@ class SeveralEmbeddedNodesIT {
 
     private Process service;
 
-    /** Runs a node with JMX, a node of another cluster without JMX, and optionally two nodes of a third cluster. */
+    /** Runs a node with JMX, and the other nodes of the scenario that the second argument names. */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path home = Path.of(args[0]);
-        List<Awa> nodes = new ArrayList<>();
-        nodes.add(node(home, "orders", "orders-1").first().start());
-        nodes.add(node(home, "hidden", "hidden-1")
-                .first()
-                .set("awa.jmx.enabled", "false")
-                .start());
-        if (args.length > 1) {
+        Awa orders = node(home, "orders", "orders-1").first().start();
+        List<Awa> nodes = new ArrayList<>(List.of(orders));
+        if (args[1].equals("billing")) {
             Awa first = node(home, "billing", "billing-1").first().start();
             nodes.add(first);
-            first.awaitJoined(LaunchedServer.LONGEST);
-            nodes.add(node(home, "billing", "billing-2")
-                    .join(first.status().nodes().get(0).address())
-                    .start());
+            nodes.add(node(home, "billing", "billing-2").join(address(first)).start());
+        } else {
+            // Nothing listens on port 1, so this node never joins.
+            nodes.add(withoutJmx(node(home, "waiting", "waiting-1").join("127.0.0.1:1")));
+            nodes.add(withoutJmx(node(home, "hidden", "hidden-1").first()));
+            nodes.add(withoutJmx(node(home, "orders", "orders-2").join(address(orders))));
         }
         int unused = System.in.read();
         nodes.forEach(Awa::close);
+    }
+
+    private static String address(Awa node) throws InterruptedException {
+        node.awaitJoined(LaunchedServer.LONGEST);
+        return node.status().nodes().get(0).address();
+    }
+
+    private static Awa withoutJmx(AwaBuilder node) {
+        return node.set("awa.jmx.enabled", "false").start();
     }
 
     private static AwaBuilder node(Path home, String cluster, String name) {
@@ -60,12 +68,16 @@ class SeveralEmbeddedNodesIT {
     @AfterEach
     void stopService() throws Exception {
         service.getOutputStream().close();
-        service.waitFor();
+        try {
+            assertTrue(service.waitFor(LaunchedServer.LONGEST.toMillis(), TimeUnit.MILLISECONDS), "the service exits");
+        } finally {
+            service.destroyForcibly();
+        }
     }
 
     @Test
     void dataDirectorySelectsNode() throws Exception {
-        service = EmbeddedCommandsIT.startMain(home, getClass(), home.toString(), "with-billing");
+        service = EmbeddedCommandsIT.startMain(home, getClass(), home.toString(), "billing");
         awaitJoined("orders-1", "billing-1", "billing-2");
 
         assertEquals(0, awa("orders-1", "kv", "set", "owner", "orders").code());
@@ -80,16 +92,18 @@ class SeveralEmbeddedNodesIT {
     }
 
     @Test
-    void commandForNodeWithoutJmxDoesNotChangeOtherCluster() throws Exception {
-        service = EmbeddedCommandsIT.startMain(home, getClass(), home.toString());
-        awaitJoined("orders-1", "hidden-1");
+    void commandForNodeWithoutJmxDoesNotReachOtherNode() throws Exception {
+        service = EmbeddedCommandsIT.startMain(home, getClass(), home.toString(), "without-jmx");
+        awaitJoined("orders-1", "hidden-1", "orders-2");
         assertEquals(0, awa("orders-1", "kv", "set", "owner", "orders").code());
 
-        var refused = awa("hidden-1", "kv", "set", "owner", "hidden");
+        for (String node : List.of("hidden-1", "waiting-1", "orders-2")) {
+            var refused = awa(node, "kv", "set", "owner", node);
 
-        assertEquals("orders\n", awa("orders-1", "kv", "get", "owner").out());
-        assertNotEquals(0, refused.code());
-        assertTrue(refused.err().contains("awa.jmx.enabled"), refused::err);
+            assertEquals("orders\n", awa("orders-1", "kv", "get", "owner").out());
+            assertNotEquals(0, refused.code());
+            assertTrue(refused.err().contains("awa.jmx.enabled"), refused::err);
+        }
     }
 
     private void awaitJoined(String... nodes) {

@@ -181,6 +181,11 @@ public final class DataDirectory implements AutoCloseable {
         return DirectoryLock.isHeld(directory);
     }
 
+    /** Reads the id of the node that owns a directory. Needs neither the directory lock nor write access. */
+    public static NodeId readNodeId(Path directory) throws IOException {
+        return IdentityFile.readUnlocked(directory).identity().node();
+    }
+
     /** Returns whether no node has ever started in this directory. */
     public static boolean isNew(Path directory) {
         try {

@@ -5,7 +5,10 @@ import io.arewealive.core.consensus.raft.Incarnation;
 import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +62,14 @@ record IdentityFile(Identity identity, boolean hasLog) {
             return Optional.of(parse(file, text));
         } finally {
             disk.release(NAME);
+        }
+    }
+
+    /** Reads the file without opening it for writing, so that another process may be using the directory. */
+    static IdentityFile readUnlocked(Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
+        try (InputStream in = Files.newInputStream(file)) {
+            return parse(file.toString(), new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8));
         }
     }
 
