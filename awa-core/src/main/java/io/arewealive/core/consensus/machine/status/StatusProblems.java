@@ -339,7 +339,7 @@ public final class StatusProblems {
                         node.lifetime() == Lifetime.PERMANENT ? Severity.CRITICAL : Severity.WARNING,
                         node.name(),
                         "offline since " + node.since() + ": " + node.reason(),
-                        isMismatched ? CHECK_THIS_NODE : nameHint(node) + offlineRemedy(node)));
+                        isMismatched ? CHECK_THIS_NODE : offlineRemedy(node)));
             case LEFT ->
                 found.add(new Problem(
                         ProblemCode.NODE_LEFT,
@@ -374,9 +374,10 @@ public final class StatusProblems {
             return "if it is running, copy cluster.p12 and cluster.password to it from an online node; otherwise start it at "
                     + address;
         }
-        return OfflineReason.of(node.reason()) == OfflineReason.UNREACHABLE
-                ? "check the network to " + address + " and whether its process hangs or its host is down"
-                : "start it at " + address + orDelete(node);
+        return nameHint(node)
+                + (OfflineReason.of(node.reason()) == OfflineReason.UNREACHABLE
+                        ? "check the network to " + address + " and whether its process hangs or its host is down"
+                        : "start it at " + address + orDelete(node));
     }
 
     /** Returns the advice to delete a node, or an empty string without a quorum, because a deletion is a write. */
