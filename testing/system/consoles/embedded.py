@@ -49,13 +49,14 @@ class Application:
         return {"Zabbix by SNMP": zabbix.reports(self.name, "SNMP"), "Zabbix by JMX": zabbix.reports(self.name, "JMX"),
                 "Nagios": nagios.reports(self.name), "Prometheus": prometheus.reports(self.name, f"127.0.{self.number}")}
 
-    def expect(self, *texts: str, hold: int = 0) -> None:
-        """Waits until every console has reported exactly this, and checks that it stays so for some seconds."""
+    def expect(self, *texts: str, hold: int = 0, only: str = "") -> None:
+        """Waits until every console, or only the named one, has reported exactly this, and checks that it stays so for some seconds."""
         def matches() -> bool:
             time.sleep(3)
-            return all(len(each) == len(texts) and all(map(str.__contains__, each, texts)) for each in self.reports().values())
+            reports = [self.reports()[only]] if only else self.reports().values()
+            return all(len(each) == len(texts) and all(map(str.__contains__, each, texts)) for each in reports)
 
-        wait(f"{self.name}: {texts}", matches, state=self.reports)
+        wait(f"{self.name} in {only or 'all consoles'}: {texts}", matches, 400, state=self.reports)
         end = time.monotonic() + hold
         while time.monotonic() < end:
             assert matches(), (self.name, self.reports())
@@ -72,24 +73,6 @@ class Application:
         if screenshots.DIRECTORY:
             screenshots.of_dashboard(lab, zabbix, zabbix.hosts[self.name, "SNMP"], f"zabbix-application-{state}")
 
-    def expect_in_zabbix_by_jmx(self, *texts: str, hold: int = 0) -> None:
-        """Waits until the JMX template has raised exactly these events, and checks that it stays so for some seconds."""
-        def matches() -> bool:
-            events = zabbix.reports(self.name, "JMX")
-            return len(events) == len(texts) and all(map(str.__contains__, events, texts))
-
-        wait(f"{self.name} in Zabbix by JMX: {texts}", matches, 400, state=self.reports)
-        time.sleep(hold)
-        assert matches(), (self.name, self.reports())
-
-    def expect_in_nagios(self, *texts: str) -> None:
-        """Waits until Nagios has sent exactly these notifications."""
-        def matches() -> bool:
-            sent = nagios.reports(self.name)
-            return len(sent) == len(texts) and all(map(str.__contains__, sent, texts))
-
-        wait(f"{self.name} in Nagios: {texts}", matches, state=lambda: nagios.reports(self.name))
-
 
 def crash(application: Application) -> None:
     application.expect_on_dashboards({"awa.status": "0"})
@@ -103,10 +86,10 @@ def crash(application: Application) -> None:
     application.expect_on_dashboards({"awa.status": "0", "awa.instances.lost": "0"})
     for process in application.instances.values():
         process.kill()
-    application.expect_in_nagios("instance-lost", RECOVERY, "cannot query any server")
+    application.expect("instance-lost", RECOVERY, "cannot query any server", only="Nagios")
     application.expect_on_dashboards({"awa.status": "3"})
     application.capture("unreachable")
-    application.expect_in_zabbix_by_jmx("instance-lost", RECOVERY, "no server answers", hold=90)
+    application.expect("instance-lost", RECOVERY, "no server answers", hold=90, only="Zabbix by JMX")
 
 
 def shutdown(application: Application) -> None:
@@ -116,7 +99,7 @@ def shutdown(application: Application) -> None:
     application.expect(hold=100)
     for process in application.instances.values():
         process.kill()
-    application.expect_in_zabbix_by_jmx("the JMX port does not answer")
+    application.expect("the JMX port does not answer", only="Zabbix by JMX")
 
 
 def interrupt(application: Application, begin: Callable[[str, subprocess.Popen[str]], None], end: Callable[[str, subprocess.Popen[str]], None]) -> None:
@@ -172,11 +155,11 @@ def job(application: Application) -> None:
     application.expect("report", RECOVERY)
     # With flap detection, Nagios would be silent by the third failure.
     marker.touch()
-    application.expect_in_nagios("report", RECOVERY, "report")
+    application.expect("report", RECOVERY, "report", only="Nagios")
     marker.unlink()
-    application.expect_in_nagios("report", RECOVERY, "report", RECOVERY)
+    application.expect("report", RECOVERY, "report", RECOVERY, only="Nagios")
     marker.touch()
-    application.expect_in_nagios("report", RECOVERY, "report", RECOVERY, "report")
+    application.expect("report", RECOVERY, "report", RECOVERY, "report", only="Nagios")
 
 
 def outage(application: Application) -> None:

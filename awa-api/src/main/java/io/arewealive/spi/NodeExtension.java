@@ -49,8 +49,8 @@ public interface NodeExtension {
     AutoCloseable open(ExtensionContext context);
 
     /**
-     * Returns whether {@link #open} may run in the background during an {@link ApplicationStart}; false by default. An extension that
-     * returns true must have no reason to abort startup, such as a port that is in use.
+     * Returns whether {@link #open} may run in the background during an {@link ApplicationStart}; false by default. An
+     * extension that returns true must have no reason to abort startup, such as a port that is in use.
      */
     default boolean canOpenLate() {
         return false;

@@ -11,8 +11,8 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Reports this machine's addresses, the addresses that the server uses, and where each of those settings comes from.
@@ -66,25 +66,20 @@ final class AddressesCheck {
         String host = config.identity().host();
         String said = "other nodes connect to " + host + " " + origin(config, HOST);
         try {
-            InetAddress[] addresses =
-                    new HostResolver(config.network().bind()).resolve(host).toArray(InetAddress[]::new);
-            String list = String.join(
-                    ", ",
-                    Arrays.stream(addresses).map(InetAddress::getHostAddress).toList());
+            var resolver = new HostResolver(config.network().bind());
+            List<InetAddress> addresses = resolver.resolve(host);
+            String list = addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
             String whole = list.equals(host) ? said : said + ", which is " + list;
-            if (Arrays.stream(addresses).noneMatch(AddressesCheck::isOwn)) {
+            if (addresses.stream().noneMatch(AddressesCheck::isOwn)) {
                 return Finding.warn(
                         SUBJECT,
                         whole + ", which is not an address of this machine",
                         "this is expected behind a NAT router; otherwise set " + HOST);
             }
-            boolean loopback = new HostResolver(config.network().bind())
-                    .advertised(host, List.of())
-                    .isLoopbackAddress();
             if (config.network().isLoopback()) {
                 return Finding.ok(SUBJECT, whole);
             }
-            if (loopback) {
+            if (resolver.advertised(host, List.of()).isLoopbackAddress()) {
                 return Finding.fail(
                         SUBJECT,
                         whole + ", a loopback address that other machines cannot reach",
@@ -102,7 +97,7 @@ final class AddressesCheck {
             return Finding.fail(
                     SUBJECT,
                     said + ", which cannot be resolved here",
-                    "set " + HOST + " to a name that the other" + " nodes can resolve, too");
+                    "set " + HOST + " to a name that the other nodes can resolve, too");
         }
     }
 
