@@ -71,7 +71,11 @@ class ReceiversIT {
 
     private void awaitAlert(String alert) {
         expected.add(alert);
-        await(alert).atMost(LaunchedServer.LONGEST).until(() -> chat.alerts().size() >= expected.size());
+        // GreenMail throws on its own thread if a server is killed while it sends a mail.
+        await(alert)
+                .dontCatchUncaughtExceptions()
+                .atMost(LaunchedServer.LONGEST)
+                .until(() -> chat.alerts().size() >= expected.size());
         assertEquals(expected, chat.alerts());
     }
 
