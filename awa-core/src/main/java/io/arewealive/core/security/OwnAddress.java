@@ -10,6 +10,8 @@ import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -102,20 +104,23 @@ public record OwnAddress(String text, String why) {
      * Returns the addresses of an interface, with probable virtual IP addresses last. Java cannot distinguish a virtual
      * IP address from the host's own address, so this method uses two heuristics. A virtual address often has a
      * single-host prefix (/32 or /128), so such addresses come last. A virtual address is also usually added later, so
-     * older addresses come first.
+     * older IPv4 addresses come first.
      *
-     * <p>On Linux, Java lists the newest IPv4 address first, so this method reverses the order of the IPv4 addresses.
+     * <p>On Linux, Java lists the newest IPv4 address first, so this method reverses their order. It lists IPv6
+     * addresses in a hash order that changes with every boot, so this method sorts them to keep the choice stable.
      */
     private static Stream<InetAddress> addressesOf(NetworkInterface network) {
-        Deque<InterfaceAddress> oldestFirst = new ArrayDeque<>();
+        Deque<InterfaceAddress> ipv4 = new ArrayDeque<>();
+        List<InterfaceAddress> ipv6 = new ArrayList<>();
         for (InterfaceAddress each : network.getInterfaceAddresses()) {
             if (each.getAddress() instanceof Inet4Address) {
-                oldestFirst.addFirst(each);
+                ipv4.addFirst(each);
             } else {
-                oldestFirst.addLast(each);
+                ipv6.add(each);
             }
         }
-        return oldestFirst.stream()
+        ipv6.sort(Comparator.comparing(each -> each.getAddress().getAddress(), Arrays::compareUnsigned));
+        return Stream.concat(ipv4.stream(), ipv6.stream())
                 .sorted(Comparator.comparing(OwnAddress::isSingleHost))
                 .map(InterfaceAddress::getAddress);
     }

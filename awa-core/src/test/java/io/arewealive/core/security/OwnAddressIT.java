@@ -35,6 +35,8 @@ class OwnAddressIT {
         "10.0.0.1/32 10.0.0.50/32, '', 10.0.0.1",
         "10.0.0.1/32, 172.17.0.1/16, 10.0.0.1",
         "fd00::1/64 fd00::50/64, '', fd00:0:0:0:0:0:0:1",
+        "fd00::50/64 fd00::f0/64 fd00::1/64 fd00::20/64 fd00::7/64 fd00::90/64, '', fd00:0:0:0:0:0:0:1",
+        "fd00::1/128 fd00::50/64, '', fd00:0:0:0:0:0:0:50",
         "fd00::50/128 fd00::1/64, '', fd00:0:0:0:0:0:0:1"
     })
     void prefersOwnAddressToVirtualOne(String addresses, String laterInterface, String expected) throws Exception {
