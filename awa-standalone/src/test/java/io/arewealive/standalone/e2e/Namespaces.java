@@ -16,6 +16,9 @@ final class Namespaces implements AutoCloseable {
     /** Each JVM has its own network. Names of interfaces have at most 15 characters. */
     private static final String BRIDGE = "awa-e2e" + Ports.range();
 
+    /** A bridge that stays down. An interface without any bridge would still deliver packets to the test's own address. */
+    private static final String DEAD_BRIDGE = BRIDGE + "-off";
+
     private static final String UNUSED_ADDRESS = "02:00:00:00:00:99";
 
     private final int count;
@@ -23,8 +26,10 @@ final class Namespaces implements AutoCloseable {
     Namespaces(int count) {
         this.count = count;
         remove();
-        ip("link add " + BRIDGE + " type bridge");
+        // By default, a bridge takes the MAC address of one of its ports, and changes it if that port is unplugged.
+        ip("link add " + BRIDGE + " address 02:00:00:00:00:fe type bridge");
         ip("link set " + BRIDGE + " up");
+        ip("link add " + DEAD_BRIDGE + " type bridge");
         for (int number = 1; number <= count; number++) {
             String veth = name(number);
             ip("netns add " + name(number));
@@ -101,7 +106,7 @@ final class Namespaces implements AutoCloseable {
 
     /** Simulates a switch that lost this host: no packet reaches or leaves it, while its own network interface stays up. */
     void unplug(int number) {
-        ip("link set " + name(number) + " nomaster");
+        ip("link set " + name(number) + " master " + DEAD_BRIDGE);
     }
 
     void plug(int number) {
@@ -156,6 +161,7 @@ final class Namespaces implements AutoCloseable {
             run("ip netns del " + name(number));
         }
         run("ip link del " + BRIDGE);
+        run("ip link del " + DEAD_BRIDGE);
     }
 
     private static void in(int number, String command) {
