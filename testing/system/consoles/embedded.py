@@ -49,14 +49,14 @@ class Application:
         return {"Zabbix by SNMP": zabbix.reports(self.name, "SNMP"), "Zabbix by JMX": zabbix.reports(self.name, "JMX"),
                 "Nagios": nagios.reports(self.name), "Prometheus": prometheus.reports(self.name, f"127.0.{self.number}")}
 
-    def expect(self, *texts: str, hold: int = 0, only: str = "") -> None:
+    def expect(self, *texts: str, hold: int = 0, only: str = "", seconds: int = 300) -> None:
         """Waits until every console, or only the named one, has reported exactly this, and checks that it stays so for some seconds."""
         def matches() -> bool:
             time.sleep(3)
             reports = [self.reports()[only]] if only else self.reports().values()
             return all(len(each) == len(texts) and all(map(str.__contains__, each, texts)) for each in reports)
 
-        wait(f"{self.name} in {only or 'all consoles'}: {texts}", matches, 400, state=self.reports)
+        wait(f"{self.name} in {only or 'all consoles'}: {texts}", matches, seconds, state=self.reports)
         end = time.monotonic() + hold
         while time.monotonic() < end:
             assert matches(), (self.name, self.reports())
@@ -89,7 +89,7 @@ def crash(application: Application) -> None:
     application.expect("instance-lost", RECOVERY, "cannot query any server", only="Nagios")
     application.expect_on_dashboards({"awa.status": "3"})
     application.capture("unreachable")
-    application.expect("instance-lost", RECOVERY, "no server answers", hold=90, only="Zabbix by JMX")
+    application.expect("instance-lost", RECOVERY, "no server answers", hold=90, only="Zabbix by JMX", seconds=400)
 
 
 def shutdown(application: Application) -> None:
@@ -99,7 +99,7 @@ def shutdown(application: Application) -> None:
     application.expect(hold=100)
     for process in application.instances.values():
         process.kill()
-    application.expect("the JMX port does not answer", only="Zabbix by JMX")
+    application.expect("the JMX port does not answer", only="Zabbix by JMX", seconds=400)
 
 
 def interrupt(application: Application, begin: Callable[[str, subprocess.Popen[str]], None], end: Callable[[str, subprocess.Popen[str]], None]) -> None:

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,12 +71,12 @@ class ReceiversIT {
     }
 
     private void awaitAlert(String alert) {
+        awaitAlert(alert, await(alert));
+    }
+
+    private void awaitAlert(String alert, ConditionFactory wait) {
         expected.add(alert);
-        // GreenMail throws on its own thread if a server is killed while it sends a mail.
-        await(alert)
-                .dontCatchUncaughtExceptions()
-                .atMost(LaunchedServer.LONGEST)
-                .until(() -> chat.alerts().size() >= expected.size());
+        wait.atMost(LaunchedServer.LONGEST).until(() -> chat.alerts().size() >= expected.size());
         assertEquals(expected, chat.alerts());
     }
 
@@ -136,7 +137,8 @@ class ReceiversIT {
             awaitAlert("cleared no-quorum cluster");
 
             cluster.server(3).kill9();
-            awaitAlert("raised node-offline db-3");
+            // GreenMail throws on its own thread if the server was killed while it sent the last mail.
+            awaitAlert("raised node-offline db-3", await("db-3 is reported").dontCatchUncaughtExceptions());
             assertEquals(0, cluster.server(1).awa("maintenance", "on", "db-3").code());
             awaitAlert("cleared node-offline db-3");
             assertEquals("muted", chat.field(3, "reason"));
