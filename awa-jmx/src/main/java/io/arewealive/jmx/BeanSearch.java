@@ -8,6 +8,7 @@ import java.util.Hashtable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.JMRuntimeException;
 import javax.management.MBeanServerConnection;
@@ -20,14 +21,14 @@ final class BeanSearch {
     /** Requires that the JVM runs exactly one node. */
     static final BeanSearch ONLY_NODE = new BeanSearch(Optional.empty());
 
-    private final Optional<NodeId> wanted;
+    private final Optional<Supplier<NodeId>> wanted;
 
-    private BeanSearch(Optional<NodeId> wanted) {
+    private BeanSearch(Optional<Supplier<NodeId>> wanted) {
         this.wanted = wanted;
     }
 
-    /** Selects the node with this id. */
-    static BeanSearch of(NodeId node) {
+    /** Selects a node by its id, which is requested again for every search. */
+    static BeanSearch of(Supplier<NodeId> node) {
         return new BeanSearch(Optional.of(node));
     }
 
@@ -40,7 +41,7 @@ final class BeanSearch {
                     server + " responds, but runs no AWA node, or one with JMX disabled" + " (awa.jmx.enabled)");
         }
         if (wanted.isPresent()) {
-            return select(connection, found, wanted.get(), server);
+            return select(connection, found, currentId(wanted.get()), server);
         }
         if (found.size() > 1) {
             throw new RemoteAwaException(
@@ -49,6 +50,14 @@ final class BeanSearch {
                             + new TreeSet<>(found));
         }
         return found.iterator().next();
+    }
+
+    private static NodeId currentId(Supplier<NodeId> node) {
+        try {
+            return node.get();
+        } catch (RuntimeException e) {
+            throw new RemoteAwaException(Reason.NO_NODE, String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static ObjectName select(

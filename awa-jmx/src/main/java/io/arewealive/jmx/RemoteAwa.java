@@ -100,11 +100,12 @@ public final class RemoteAwa implements Server {
      * Connects to a specific node in a JVM that may run several nodes.
      *
      * @param server requested again before every connection, because the address or password may have changed
-     * @param node the id of the node
+     * @param node the id of the node; also requested again, because a node that restarts with an empty disk has a
+     *     new id
      * @param timeout the timeout for connecting and for each response; 1 ms to 1 min
      * @throws RemoteAwaException if the server cannot be reached, does not run that node, or denies access
      */
-    public static RemoteAwa connectToNode(Supplier<RemoteServer> server, NodeId node, Duration timeout) {
+    public static RemoteAwa connectToNode(Supplier<RemoteServer> server, Supplier<NodeId> node, Duration timeout) {
         return new RemoteAwa(Link.open(List.of(server), BeanSearch.of(node), timeout), new RemotePollers(), "");
     }
 

@@ -7,6 +7,7 @@ import io.arewealive.jmx.RemoteServer;
 import io.arewealive.node.NodeId;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -37,12 +38,12 @@ record EmbeddedInstance(long pid, Path data) {
         }
     }
 
-    /** Returns the id of the node, which tells it apart from other nodes in the same JVM. */
+    /** Reads the id of the node that now owns the directory, which tells it apart from other nodes in the JVM. */
     NodeId node() {
         try {
             return DataDirectory.readNodeId(data);
         } catch (IOException e) {
-            throw unreachable(
+            throw new UncheckedIOException(
                     "cannot read the node's identity (" + FailureText.of(e) + "); if the node is starting, try again",
                     e);
         }

@@ -47,7 +47,7 @@ public final class JmxServers implements Servers {
         try {
             return withAuthor(
                     embedded.isPresent()
-                            ? RemoteAwa.connectToNode(server, embedded.get().node(), timeout)
+                            ? RemoteAwa.connectToNode(server, embedded.get()::node, timeout)
                             : RemoteAwa.connect(List.of(server), timeout));
         } catch (RemoteAwaException e) {
             throw hasEnded(files) ? withoutServer(data, e) : e;

@@ -7,10 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.storage.log.KnownNodes;
+import io.arewealive.jmx.Server;
+import io.arewealive.node.NodeId;
 import io.arewealive.standalone.QuickCommands;
+import io.arewealive.standalone.control.JmxServers;
+import io.arewealive.status.ClusterStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -103,6 +109,26 @@ class SeveralEmbeddedNodesIT {
             assertEquals("orders\n", awa("orders-1", "kv", "get", "owner").out());
             assertNotEquals(0, refused.code());
             assertTrue(refused.err().contains("awa.jmx.enabled"), refused::err);
+        }
+    }
+
+    @Test
+    void openConnectionFollowsRestartWithEmptyDirectory() throws Exception {
+        service = EmbeddedCommandsIT.startMain(home, getClass(), home.toString(), "billing");
+        awaitJoined("orders-1", "billing-1", "billing-2");
+        try (Server server = new JmxServers("").of(home.resolve("orders-1"), Duration.ofSeconds(20))) {
+            NodeId before = server.status().viewerId();
+
+            stopService();
+            for (String node : List.of("orders-1", "billing-1", "billing-2")) {
+                Directories.delete(home.resolve(node));
+            }
+            service = EmbeddedCommandsIT.startMain(home, getClass(), home.toString(), "billing");
+            awaitJoined("orders-1", "billing-1", "billing-2");
+
+            ClusterStatus after = server.status();
+            assertEquals("orders-1", after.viewer());
+            assertNotEquals(before, after.viewerId());
         }
     }
 
