@@ -9,25 +9,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.Awa;
 import io.arewealive.command.Outcome;
 import io.arewealive.config.ConfigException;
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.node.ChangesSince;
 import io.arewealive.node.NodeChange;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -78,9 +75,7 @@ class ClusterIT {
 
     /** Simulates a service unit that always passes --first. The node learns of its cluster because the others connect to its address. */
     private static void rejoinAfterDataLossDespiteOptionFirst(TestCluster cluster) throws Exception {
-        try (Stream<Path> files = Files.walk(cluster.directoryOf("a"))) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        }
+        Directories.delete(cluster.directoryOf("a"));
         Awa wiped = cluster.start("a", 17_900, true, 0);
         awaiting().until(() -> wiped.refusal().isPresent());
         String why = wiped.refusal().orElseThrow();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.jmx.Server;
@@ -88,7 +89,7 @@ class DamagedIT {
         assertTrue(refused.err().contains(named), () -> named + ": " + refused);
         assertTrue(refused.err().contains("docs/recovery.md") || refused.err().contains("replace"), refused::toString);
         assertEquals(before, contents(host.data(), withIdentity), () -> named + ": something has changed; " + refused);
-        delete(host.data());
+        Directories.delete(host.data());
         copy(home.resolve("whole"), host.data());
     }
 
@@ -170,14 +171,6 @@ class DamagedIT {
                     throw new UncheckedIOException(e);
                 }
             });
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

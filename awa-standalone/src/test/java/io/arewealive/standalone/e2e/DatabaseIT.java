@@ -4,19 +4,17 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeChange;
 import io.arewealive.node.NodeEdit;
 import io.arewealive.node.NodeId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -66,10 +64,10 @@ class DatabaseIT {
         assertEquals(0, host.stop(), host.log());
         assertSqlShows(before);
 
-        delete(database);
+        Directories.delete(database);
         assertSameAfterStart(before, "deleted");
 
-        delete(database);
+        Directories.delete(database);
         copy(older, database);
         assertSameAfterStart(before, "older");
 
@@ -157,7 +155,7 @@ class DatabaseIT {
                     picture.changes().stream().map(DatabaseIT::row).toList(),
                     sql.rows("SELECT id, action, node_id, command_id, hash FROM nodes_changes ORDER BY id"));
         } finally {
-            delete(copy);
+            Directories.delete(copy);
         }
     }
 
@@ -185,18 +183,6 @@ class DatabaseIT {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file)));
             }
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        List<Path> all = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(tree)) {
-            files.sorted(Comparator.reverseOrder()).forEach(all::add);
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-        for (Path file : all) {
-            Files.delete(file);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.files.Directories;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
@@ -174,7 +175,7 @@ class ListedStartIT {
     private void reset() throws IOException {
         cluster.servers().forEach(LaunchedServer::kill9);
         for (LaunchedServer node : cluster.servers()) {
-            empty(node.data());
+            Directories.delete(node.data());
         }
     }
 
@@ -219,13 +220,5 @@ class ListedStartIT {
                     }
                 })
                 .collect(Collectors.toSet());
-    }
-
-    private static void empty(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Collections.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.arewealive.core.storage.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.files.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -195,7 +196,7 @@ class DamagedFilesIT {
 
     private Path copied(String from, String to) throws IOException {
         Path target = temp.resolve(to);
-        delete(target);
+        Directories.delete(target);
         copy(temp.resolve(from), target);
         return target;
     }
@@ -209,18 +210,6 @@ class DamagedFilesIT {
                     throw new UncheckedIOException(e);
                 }
             });
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> entries = Files.walk(directory)) {
-                List<Path> deepestFirst =
-                        entries.sorted(java.util.Comparator.reverseOrder()).toList();
-                for (Path entry : deepestFirst) {
-                    Files.delete(entry);
-                }
-            }
         }
     }
 }
