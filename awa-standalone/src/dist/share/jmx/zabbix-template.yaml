@@ -894,3 +894,4 @@ zabbix_export:
       event_name: 'AWA: no server answers at the JMX port of {HOST.CONN}; the state of the cluster is unknown'
       priority: HIGH
       tags: [{tag: scope, value: availability}]
+      description: 'Zabbix has read nothing for three minutes. If the service is running, check the JMX password and the address that Zabbix polls.'
