@@ -37,6 +37,7 @@ class LeadershipIT {
     @TempDir
     Path directory;
 
+    /** The lease is long because the first claim in a new JVM is slow, and can use up the default lease under Wine. */
     @Test
     @Tag("smoke")
     @Tag("C2")
@@ -44,7 +45,8 @@ class LeadershipIT {
     @Tag("C8")
     void nextCandidateTakesOverAndKeepsLeadership() {
         var notified = new ConcurrentHashMap<String, List<Long>>();
-        try (var cluster = new TestCluster(directory, Transport.TCP).startAll(18_300, "a", "b", "c")) {
+        try (var cluster =
+                new TestCluster(directory, Transport.TCP).withLongLease().startAll(18_300, "a", "b", "c")) {
             Map<String, Leadership> leaderships = new TreeMap<>();
             cluster.nodes.forEach((name, awa) -> leaderships.put(name, join(name, awa, notified)));
             String first = leader(leaderships);
