@@ -271,8 +271,17 @@ final class DatabaseVoter {
         return ownedTerm > replica.term() && ownedTerm == term() && acceptsLog();
     }
 
+    /** Returns true if the known head permits a vote in this term, or if the head is being read again. */
+    boolean mayStillVote(long wanted) {
+        return head.isEmpty() ? contact == Contact.CURRENT : permitsVote(wanted);
+    }
+
+    private boolean permitsVote(long wanted) {
+        return term() < wanted && (isVacant() || maySucceed());
+    }
+
     void requestVote(long wanted) {
-        if (!isWriting() && term() < wanted && (isVacant() || maySucceed())) {
+        if (!isWriting() && permitsVote(wanted)) {
             silence = head.filter(LogHead::holdsLog)
                     .map(LogHead::log)
                     .filter(log -> log.isOpen()

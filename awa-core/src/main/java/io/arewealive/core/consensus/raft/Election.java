@@ -169,7 +169,7 @@ final class Election {
         if (replica.now < deadline() || isRoundWon()) {
             return;
         }
-        if (isWriting()) {
+        if (isWriting() || awaitsDatabaseVote()) {
             roundStart = replica.now;
             deadline = replica.now + timeoutNanos();
         } else {
@@ -182,8 +182,9 @@ final class Election {
      * even if its deadline has passed, because a busy event loop may process the replies late.
      */
     private boolean isRoundWon() {
-        return (replica.role == RaftRole.PRE_CANDIDATE || replica.role == RaftRole.CANDIDATE)
-                && replica.deciders().hasQuorum(granted::contains);
+        return replica.role == RaftRole.CANDIDATE
+                ? granted.contains(replica.self) && hasMajority()
+                : replica.role == RaftRole.PRE_CANDIDATE && replica.deciders().hasQuorum(granted::contains);
     }
 
     /**
@@ -192,6 +193,20 @@ final class Election {
      */
     private boolean isWriting() {
         return replica.role == RaftRole.CANDIDATE && (!granted.contains(replica.self) || replica.database.isWriting());
+    }
+
+    /**
+     * Returns true if this candidate can still get the database's vote, and has not yet waited an election timeout.
+     *
+     * <p>After a leadership transfer, the first write usually conflicts, because the old leader has written since this
+     * node last read the head. Reading the head again can take longer than a round. Another round would start with a
+     * pre-vote, and would then have to wait for the slowest voter.
+     */
+    private boolean awaitsDatabaseVote() {
+        return replica.role == RaftRole.CANDIDATE
+                && asksDatabase
+                && replica.database.mayStillVote(replica.term())
+                && replica.now - firstRoundStart < replica.timingNanos.electionMin();
     }
 
     /** Starts the next round as soon as possible. */

@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Elections, commits and reads of node 1 with the database in the quorum. Its log ends with the committed entry 2 of term 2. */
 @Tag("R2")
 class DatabaseElectionTest {
     private static final long MILLI = 1_000_000;
     private static final RaftInput APPLIED = new RaftInput.DatabaseWritten(LogWrite.Result.APPLIED);
+    private static final RaftInput CONFLICT = new RaftInput.DatabaseWritten(LogWrite.Result.CONFLICT);
     private static final LogHead SAME = head(2, 2, 2, 2);
     private static final LogHead LONGER = head(2, 3, 2, 3);
 
@@ -79,7 +81,7 @@ class DatabaseElectionTest {
         lead(QuorumRule.DATABASE, 1);
         node.run(new RaftInput.Propose(1, Bytes.EMPTY));
         node.advance(1_900 * MILLI);
-        node.run(new RaftInput.DatabaseWritten(LogWrite.Result.CONFLICT));
+        node.run(CONFLICT);
 
         assertEquals(List.of(), writes(read(head(60, 3, 50, 3), false)));
 
@@ -185,16 +187,71 @@ class DatabaseElectionTest {
 
     @Test
     void transferWinsWithTheVoteOfTheDatabase() {
-        start(QuorumRule.WHEEL, 1, 2, 3);
-        read(SAME, false);
-        node.receiveAndWrite(2, new RaftMessage.Append(2, 1, 2, 2, 2, List.of()));
+        receiveTransfer(QuorumRule.WHEEL);
 
-        node.receiveAndWrite(2, new RaftMessage.TimeoutNow(2));
         pass(1_500);
         assertEquals(RaftRole.CANDIDATE, node.view().role());
         node.run(APPLIED);
 
         assertEquals(RaftRole.LEADER, node.view().role());
+    }
+
+    @Test
+    void transferWinsIfABusyNodeProcessesTheVoteOfTheDatabaseLate() {
+        receiveTransfer(QuorumRule.DATABASE);
+
+        node.advance(1_500 * MILLI);
+        node.run(APPLIED, new RaftInput.Tick());
+
+        assertEquals(
+                List.of(RaftRole.LEADER, 50L),
+                List.of(node.view().role(), node.view().term()));
+    }
+
+    /** The first write usually conflicts, because the old leader has written since this node last read the head. */
+    @ParameterizedTest
+    @CsvSource({"DATABASE", "WHEEL"})
+    void transferWaitsWhileTheHeadIsReadAgain(QuorumRule rule) {
+        receiveTransfer(rule);
+        node.run(CONFLICT);
+
+        pass(400);
+        node.advance(400 * MILLI);
+        assertEquals(1, writes(read(SAME, false)).size());
+        node.run(APPLIED);
+
+        assertEquals(
+                List.of(RaftRole.LEADER, 50L),
+                List.of(node.view().role(), node.view().term()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"999, CANDIDATE", "1000, PRE_CANDIDATE"})
+    void transferWaitsForTheHeadAtMostAnElectionTimeout(long millis, RaftRole expected) {
+        receiveTransfer(QuorumRule.WHEEL);
+        node.run(CONFLICT);
+
+        pass(500);
+        pass(millis - 500);
+
+        assertEquals(expected, node.view().role());
+    }
+
+    @ParameterizedTest
+    @MethodSource("headsThatDenyTheVote")
+    void transferDoesNotWaitForADatabaseThatCannotVote(Optional<LogHead> head) {
+        receiveTransfer(QuorumRule.WHEEL);
+        node.run(CONFLICT);
+        node.run(new RaftInput.DatabaseRead(head, false, 0));
+
+        pass(200);
+
+        assertEquals(RaftRole.PRE_CANDIDATE, node.view().role());
+    }
+
+    /** A failed read, a longer log, and a vote for another node. */
+    static List<Optional<LogHead>> headsThatDenyTheVote() {
+        return List.of(Optional.empty(), Optional.of(LONGER), Optional.of(head(50, 2, 2, 2)));
     }
 
     @Test
@@ -257,6 +314,13 @@ class DatabaseElectionTest {
                         List.of(command(2, 2))));
         node.advance(500 * MILLI);
         node.run(new RaftInput.DatabaseUse(true, true, false, false, 50));
+    }
+
+    private void receiveTransfer(QuorumRule rule) {
+        start(rule, 1, 2, 3);
+        read(SAME, false);
+        node.receiveAndWrite(2, new RaftMessage.Append(2, 1, 2, 2, 2, List.of()));
+        node.receiveAndWrite(2, new RaftMessage.TimeoutNow(2));
     }
 
     private void loadEntryThree() {
