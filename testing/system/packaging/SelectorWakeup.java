@@ -6,10 +6,14 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 
-/** Wakes and closes selectors as the SNMP agent does when it closes, but uses only the JDK. A crash of this program is therefore a bug of Wine. */
+/**
+ * Wakes and closes selectors as the SNMP agent does when it closes, but uses only the JDK. A crash or a hang of this
+ * program is therefore a bug of Wine.
+ */
 final class SelectorWakeup {
 
     public static void main(String[] args) throws IOException, InterruptedException {
+        System.out.println("started");
         for (int i = 0; i < 500; i++) {
             try (DatagramChannel channel = DatagramChannel.open();
                     Selector selector = Selector.open()) {
