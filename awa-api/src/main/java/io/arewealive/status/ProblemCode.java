@@ -84,7 +84,7 @@ public enum ProblemCode {
     BACKUP_FAILED,
     /** The discovery table cannot be used. */
     DATABASE_UNAVAILABLE,
-    /** The database is lagging behind the replicated log. */
+    /** The database lacks acknowledged writes. Only nodes of an earlier version report this problem. */
     DATABASE_BEHIND,
     /** A node prevents the database from counting toward the quorum. */
     DATABASE_EXCLUDED,

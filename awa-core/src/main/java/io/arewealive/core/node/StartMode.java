@@ -215,6 +215,7 @@ final class StartMode {
                         config.clusterSeed(),
                         LastRecovery.write(
                                 Instant.ofEpochMilli(cluster.stoppedMillis().orElse(now))),
+                        form.isLossless(),
                         now)
                 .with(form.rule());
         data.formCluster(cluster.clusterId(), cluster.epoch(), initial.meta(), initial.data());

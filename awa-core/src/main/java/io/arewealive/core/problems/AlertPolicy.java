@@ -37,6 +37,11 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
          * event and is not flapping.
          */
         ANNOUNCED(Duration.ZERO),
+        /**
+         * Longer than a restart of the database. It replaces {@link #SHORT} for a quorum that was lost together with the
+         * database.
+         */
+        DATABASE_RESTART(Duration.ofSeconds(15)),
         /** Longer than the election, retry or restart that usually resolves such a problem. */
         RESTART(Duration.ofMinutes(2)),
         /** Longer than a deployment, during which the nodes differ. */

@@ -56,7 +56,11 @@ final class AlertWorld {
     private boolean hasLostRecords;
 
     AlertWorld(long seed, Trace.Detail detail) {
-        simulation = new Simulation(seed, detail);
+        this(seed, detail, Plan.of(seed));
+    }
+
+    AlertWorld(long seed, Trace.Detail detail, Plan plan) {
+        simulation = new Simulation(seed, detail, plan);
         random = new SplittableRandom(seed + 1);
         inbox = new AlertInbox(simulation.trace);
         traps = new EventInbox(simulation.trace);

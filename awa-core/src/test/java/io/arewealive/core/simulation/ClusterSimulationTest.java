@@ -41,6 +41,7 @@ class ClusterSimulationTest {
             Map.entry("keep-alive", 80),
             Map.entry("leader task interrupted", 150),
             Map.entry("leader that is no voter", 100),
+            Map.entry("leader without the database", 10),
             Map.entry("lock acquired from the queue", 50),
             Map.entry("lock extended", 34),
             Map.entry("log set aside", 50),
@@ -67,6 +68,7 @@ class ClusterSimulationTest {
             Map.entry("view suspended", 50),
             Map.entry("voter lost while the status showed redundancy", 400),
             Map.entry("voters continue without the database", 34),
+            Map.entry("voters without the database", 3),
             Map.entry("writes of jobs shared", 50),
             Map.entry("zone lost that was not essential", 50));
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.LogHead;
+import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
@@ -13,6 +14,7 @@ import io.arewealive.node.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -33,7 +35,13 @@ final class DatabaseDrills {
     void run() {
         cluster.run(SOON);
         Plan.<Runnable>any(
-                        simulation.random, this::restore, this::loseNodeAndDatabase, this::separateAll, this::startCopy)
+                        simulation.random,
+                        this::restore,
+                        this::loseNodeAndDatabase,
+                        this::cutOffLeader,
+                        this::cutOffVoters,
+                        this::separateAll,
+                        this::startCopy)
                 .run();
         replaceAll();
     }
@@ -56,11 +64,42 @@ final class DatabaseDrills {
             begin("loss of a node and then of the database");
             simulation.faults.retire(List.of(simulation.any(simulation.running())), false);
             cluster.run(SOON);
+            List<SimHost> running = simulation.running();
+            assertTrue(
+                    running.stream()
+                            .flatMap(host -> host.raft().membership().allVoters())
+                            .allMatch(voter -> cluster.hosts.get(voter).isUp()),
+                    "a lost voter would stop the work after the loss of the database");
             database.isUnavailable = true;
-            simulation.progress.requireWork("the loss of the database");
+            cluster.run(SOON.multipliedBy(2));
             database.isUnavailable = false;
+            simulation.progress.requireWork("the loss of the database");
             cluster.run(SOON.multipliedBy(2));
         }
+    }
+
+    private void cutOffLeader() {
+        cutOff("leader without the database", host -> host.raft().role() == RaftRole.LEADER);
+    }
+
+    private void cutOffVoters() {
+        cutOff("voters without the database", host -> host.raft().membership().isVoter(host.id));
+    }
+
+    /** The other nodes must continue without an operator. */
+    private void cutOff(String drill, Predicate<SimHost> isCutOff) {
+        List<SimHost> others =
+                simulation.running().stream().filter(isCutOff.negate()).toList();
+        if (others.isEmpty()) {
+            return;
+        }
+        begin(drill);
+        simulation.running().stream().filter(isCutOff).forEach(host -> database.cutOff.add(host.id));
+        cluster.run(SOON);
+        simulation.progress.requireWorkOn(others, drill);
+        database.cutOff.clear();
+        simulation.progress.requireWork("the return of the database");
+        cluster.run(SOON.multipliedBy(2));
     }
 
     private void separateAll() {

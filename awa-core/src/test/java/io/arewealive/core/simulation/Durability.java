@@ -42,8 +42,6 @@ final class Durability {
         private long commitTerm;
         private long commitInDatabase;
         private long leaderTerm;
-        private long beganNanos;
-        private long withoutDatabaseNanos;
     }
 
     Durability(Simulation simulation) {
@@ -98,9 +96,11 @@ final class Durability {
     private void elected(SimHost host, History history) {
         RaftView raft = host.raft();
         isTakenOverAfterLoss |= lacksConfirmed();
+        Predicate<StoredCopy> hasVoted = copy -> copy.hasVoted(raft.term(), host.id);
+        assertTrue(hasQuorum(raft.deciders(), history, hasVoted), "a leader without the stored votes of a quorum");
         assertTrue(
-                hasQuorum(raft.deciders(), history, copy -> copy.hasVoted(raft.term(), host.id)),
-                "a leader without the stored votes of a quorum");
+                !raft.membership().usesDatabase() || satisfies(history, Membership.DATABASE, hasVoted),
+                "a leader without the stored vote of the database");
         if (raft.term() > history.leaderTerm) {
             history.leaderTerm = raft.term();
             require(host.stored.holds(history.commit, history.commitTerm), "a leader lacks committed entries");
@@ -110,7 +110,7 @@ final class Durability {
     private void began(SimHost host, History history) {
         isTakenOverAfterLoss |= lacksConfirmed();
         history.commit = host.stored.snapshotIndex();
-        history.beganNanos = simulation.cluster.nanos();
+
         histories.forEach((epoch, earlier) -> require(
                 !simulation.plan.reliesOnDatabase()
                         || epoch.number() + 1 != host.epoch.number()
@@ -131,10 +131,9 @@ final class Durability {
         require(
                 isInDatabase
                         || !isLeader(raft)
-                        || raft.database().isLate()
                         || !before.membership().usesDatabase()
                         || !raft.membership().usesDatabase(),
-                "a commit does not wait for the database");
+                "a commit that the database lacks");
         if (raft.commit() > history.commit) {
             require(
                     host.stored.lastIndex() < history.commit
@@ -154,14 +153,15 @@ final class Durability {
 
     private void leads(SimHost host, History history) {
         RaftView raft = host.raft();
-        if (raft.membership().has(QuorumRule.WHEEL) && !raft.database().isNeeded()) {
-            history.withoutDatabaseNanos = simulation.cluster.nanos();
-        }
+
         if (raft.commit() == history.commit) {
             checkPair(host, history);
         }
         if (raft.term() == history.leaderTerm && raft.applied() >= history.commit) {
-            simulation.leases.checkTimers(host);
+            // Renewals that an earlier leader has confirmed without the database take effect with the first commit.
+            if (history.commitTerm == raft.term() || !raft.membership().usesDatabase()) {
+                simulation.leases.checkTimers(host);
+            }
             simulation
                     .cluster
                     .database
@@ -199,12 +199,6 @@ final class Durability {
                 .database
                 .filter(database -> database.restores > repairedRestores)
                 .isPresent();
-    }
-
-    /** Returns whether the voters of an epoch may have worked among themselves while a later one began. */
-    boolean wasCutOff(Epoch earlier, Epoch later) {
-        long silence = histories.get(later).beganNanos - histories.get(earlier).withoutDatabaseNanos;
-        return silence < SimDatabase.TIMEOUT.toNanos() - Simulation.SECOND;
     }
 
     /** Only the exception for a database that loses commits permits two histories. */

@@ -59,12 +59,18 @@ record Plan(
         int oldest = size <= 3 && sizes.equals(SizeLimits.STANDARD) ? Protocol.WRITES_OF_MANY : Protocol.NO_VIEW;
         int protocol = random.nextInt(4) == 0 ? random.nextInt(oldest, Protocol.VERSION) : Protocol.VERSION;
         QuorumSetting quorum = hasDatabase
-                ? any(random, QuorumSetting.INSTANCES, QuorumSetting.MIXED, QuorumSetting.MIXED, QuorumSetting.DATABASE)
+                ? any(
+                        random,
+                        QuorumSetting.INSTANCES,
+                        QuorumSetting.MIXED,
+                        QuorumSetting.MIXED,
+                        QuorumSetting.MIXED,
+                        QuorumSetting.MIXED,
+                        QuorumSetting.DATABASE)
                 : QuorumSetting.INSTANCES;
         boolean keepsRecords = protocol >= Protocol.DATABASE_QUORUM
                 && !faults.contains(Faults.Kind.DATABASE_RESTORE)
-                && (quorum == QuorumSetting.DATABASE
-                        || (quorum == QuorumSetting.MIXED && !faults.contains(Faults.Kind.ISOLATION)));
+                && quorum != QuorumSetting.INSTANCES;
         // Both are exceptions in docs/guarantees.md: a new cluster knows no earlier run, and clocks can end a lock.
         work.removeIf(each -> each == Work.PACKAGES && hasDatabase && !keepsRecords);
         work.removeIf(each -> each == Work.LOCKS && faults.contains(Faults.Kind.CLOCK_JUMP));

@@ -87,6 +87,16 @@ final class Progress {
         awaitWork(() -> false).ifPresent(stall -> fail("no progress after " + event + ": " + stall));
     }
 
+    /** Requires that these nodes complete writes again, and that their work runs on some node. */
+    void requireWorkOn(List<SimHost> hosts, String event) {
+        long since = simulation.cluster.nanos();
+        hosts.forEach(host -> write(simulation.process(host)));
+        Predicate<SimHost> works = host -> writtenNanos.getOrDefault(host, 0L) >= since
+                && simulation.process(host).work.names.stream()
+                        .allMatch(name -> simulation.work.workedNanos.getOrDefault(name, 0L) > since);
+        assertTrue(await(LIMIT, () -> hosts.stream().allMatch(works)), "no progress after " + event);
+    }
+
     /** Follows the remedy for a node that has commits which the database and its leader have lost. */
     private void replaceDiverged() {
         List<SimHost> diverged = simulation.running().stream()

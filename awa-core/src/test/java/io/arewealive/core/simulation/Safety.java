@@ -84,8 +84,7 @@ final class Safety {
         if (raft.role() == RaftRole.LEADER && voters.usesDatabase()) {
             simulation.trace.reached("leader that is no voter", voters.isOpen() && !voters.isVoter(host.id));
             simulation.trace.reached(
-                    "voters continue without the database",
-                    raft.database().isLate() && !raft.database().isNeeded());
+                    "voters continue without the database", raft.database().storedByVoters() > raft.commit());
             simulation.trace.reached(
                     "database stands in for a voter", raft.database().isNeeded() && !voters.has(QuorumRule.DATABASE));
             simulation.trace.reached("database enters or leaves the quorum", voters.has(QuorumRule.MAJORITY));

@@ -42,6 +42,9 @@ import java.util.stream.IntStream;
 public final class SimDatabase extends SimStorage {
     public static final Duration TIMEOUT = Duration.ofSeconds(6);
 
+    /** The value of {@code awa.discovery.timeout}. */
+    public Duration timeout = TIMEOUT;
+
     public final Map<String, DiscoveryRow> rows = new TreeMap<>();
 
     /** The value of {@code awa.discovery.recover} for nodes that start from now on. */
@@ -89,7 +92,7 @@ public final class SimDatabase extends SimStorage {
         return new DiscoverySetup(
                 host.protocol < Protocol.DATABASE_QUORUM ? QuorumSetting.INSTANCES : quorum,
                 recover,
-                settings -> TIMEOUT,
+                settings -> timeout,
                 () -> hasReceivers,
                 () -> host.databaseCopy.orElse(this).isInProcess,
                 host.lineage);

@@ -264,6 +264,7 @@ final class SimRuntime {
                         Map.of(),
                         LastRecovery.write(
                                 Instant.ofEpochMilli(cluster.now(host).wallMillis())),
+                        form.isLossless(),
                         cluster.now(host).wallMillis())
                 .with(form.rule());
         host.setDiskAside(cluster.disks.get());

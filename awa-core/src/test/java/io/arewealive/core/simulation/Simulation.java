@@ -182,18 +182,14 @@ final class Simulation extends World {
         if (cluster.hasDiverged || one.equals(other)) {
             return !cluster.hasDiverged;
         }
-        if (one.isAfter(other)) {
-            return areExclusive(other, one);
-        }
-        return !faults.hasRestored
-                && (plan.discovery() == Plan.Discovery.RECOVERING
-                        || (plan.reliesOnDatabase() && !durability.wasCutOff(one, other)));
+
+        return !faults.hasRestored && (plan.discovery() == Plan.Discovery.RECOVERING || plan.reliesOnDatabase());
     }
 
-    /** A new epoch skips the due times before its beginning, by its own clock. */
+    /** An epoch that continues the log in the database knows all earlier runs. */
     @Override
     boolean shareDueTimes(Epoch one, Epoch other) {
-        return areExclusive(one, other) && (one.equals(other) || (plan.reliesOnDatabase() && hasCorrectClocks()));
+        return areExclusive(one, other) && (one.equals(other) || plan.reliesOnDatabase());
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class DirectAlerts {
             new AlertTracker(policy -> policy.source() == AlertPolicy.Source.DIRECT, Integer.MAX_VALUE, Duration.ZERO);
     private AlertLog log = AlertLog.EMPTY;
     private boolean hasHadQuorum;
+    private AlertPolicy.Hold quorumHold = AlertPolicy.Hold.SHORT;
     private String lastSharedId = "";
     private final Set<NodeId> observers = new HashSet<>();
     /**
@@ -104,9 +105,14 @@ public final class DirectAlerts {
         if (isRestored && !hasHadQuorum) {
             return;
         }
+        if (status.quorum()) {
+            quorumHold = AlertPolicy.Hold.SHORT;
+        } else if (now.problems().stream().anyMatch(each -> each.code() == ProblemCode.DATABASE_UNAVAILABLE)) {
+            quorumHold = AlertPolicy.Hold.DATABASE_RESTART;
+        }
         // Use a longer hold time, which is how long a problem must last to raise an alert, until this node has had its
         // first quorum. A starting node must wait for the other nodes, for example after a power failure.
-        Duration hold = hasHadQuorum ? now.notifyHold() : AlertPolicy.Hold.RESTART.with(now.notifyHold());
+        Duration hold = (hasHadQuorum ? quorumHold : AlertPolicy.Hold.RESTART).with(now.notifyHold());
         var observation = new ObservedProblems(
                 problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());
         Changes changes = tracker.step(observation, List.of(), log.openReports(), any -> true);

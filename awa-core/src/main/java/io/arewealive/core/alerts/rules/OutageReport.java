@@ -2,6 +2,7 @@ package io.arewealive.core.alerts.rules;
 
 import io.arewealive.core.problems.Mutes;
 import io.arewealive.event.Event;
+import io.arewealive.event.EventType;
 import io.arewealive.history.Span;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -17,8 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reports, after the cluster has come back, that all nodes were down. No node could report that at the time. Not
- * thread-safe.
+ * Reports, after the cluster has come back, that all nodes were down, or that it continues without some of its data. No
+ * node could report that at the time. Not thread-safe.
  */
 public final class OutageReport {
 
@@ -34,6 +35,8 @@ public final class OutageReport {
     private final boolean hasCrashed;
     private final long startNanos;
     private OptionalLong quorumSinceNanos = OptionalLong.empty();
+    private long epoch;
+    private long epochSinceNanos;
 
     /**
      * Creates the report.
@@ -46,11 +49,46 @@ public final class OutageReport {
     }
 
     /**
-     * Returns the outage problem if all nodes were down. The problem is returned only for a few seconds after this
-     * process first has a quorum.
+     * Returns the outage problem, if there is one. The problem is returned only for a few seconds after this process
+     * first has a quorum in an epoch.
      */
     public Optional<Problem> find(ClusterStatus status, List<Event> events, long nanos, Instant now) {
-        if (!hasCrashed || !status.quorum() || !status.synced()) {
+        if (!status.quorum() || !status.synced()) {
+            return Optional.empty();
+        }
+        Optional<Problem> downtime = findDowntime(status, events, nanos, now);
+        return findLoss(status, events, nanos, now)
+                .or(() -> downtime)
+                .map(problem -> Mutes.of(status).apply(problem));
+    }
+
+    /** Returns a problem if the current epoch has begun while this process was running, and may lack writes. */
+    private Optional<Problem> findLoss(ClusterStatus status, List<Event> events, long nanos, Instant now) {
+        if (epoch != status.epoch()) {
+            epoch = status.epoch();
+            epochSinceNanos = nanos;
+        }
+        if (nanos - epochSinceNanos > END.toNanos()) {
+            return Optional.empty();
+        }
+        Instant started = now.minusNanos(nanos - startNanos);
+        return events.stream()
+                .filter(event -> event.type() == EventType.QUORUM
+                        && event.severity() == Severity.CRITICAL
+                        && Long.toString(epoch).equals(event.details().get("epoch"))
+                        && event.time().isAfter(started))
+                .findFirst()
+                .map(event -> new Problem(
+                        ProblemCode.CLUSTER_OUTAGE,
+                        Severity.CRITICAL,
+                        Mutes.CLUSTER,
+                        "the cluster has formed again without its previous voters, as epoch " + epoch
+                                + "; recent writes may be lost, and runs that were due until then are skipped",
+                        "check the stored data and which jobs are paused, and run skipped jobs manually"));
+    }
+
+    private Optional<Problem> findDowntime(ClusterStatus status, List<Event> events, long nanos, Instant now) {
+        if (!hasCrashed) {
             return Optional.empty();
         }
         quorumSinceNanos = OptionalLong.of(quorumSinceNanos.orElse(nanos));
@@ -65,7 +103,7 @@ public final class OutageReport {
                         gap.from().isBefore(started) && gap.to().plus(DELAY).isAfter(started))
                 .filter(gap -> status.nodes().stream().noneMatch(node -> hasSurvived(node, gap, now)))
                 .findFirst()
-                .map(gap -> Mutes.of(status).apply(problem(gap)));
+                .map(OutageReport::problem);
     }
 
     /**

@@ -115,8 +115,11 @@ public final class Protocol {
     /** From this version on, a node learns from its leader that writes are stalled, and can send the alert. */
     public static final int WRITE_STALLS = 21;
 
+    /** From this version on, a leader commits nothing without the database, if the database is in the quorum. */
+    public static final int DATABASE_COMMITS = 22;
+
     /** The version of this software. */
-    public static final int VERSION = 21;
+    public static final int VERSION = 22;
 
     private Protocol() {}
 }

@@ -217,10 +217,46 @@ public final class DiscoveryView {
         return heard != null && isRecent(heard);
     }
 
-    /** Returns true if this node has recently heard from a cluster member that has no up-to-date entry in the table. */
+    /**
+     * Returns true if this node has recently heard from a cluster member that has no up-to-date entry in the table, and
+     * that may be working nevertheless.
+     */
     boolean hearsUnregisteredNode() {
         return heardNanos.entrySet().stream()
-                .anyMatch(heard -> isRecent(heard.getValue()) && !isRenewed(heard.getKey()));
+                .anyMatch(heard ->
+                        isRecent(heard.getValue()) && !isRenewed(heard.getKey()) && !isPowerless(heard.getKey()));
+    }
+
+    /**
+     * Returns true if a node has not written to the table within the timeout, and can commit nothing without the table.
+     * Such a node cannot work, even if it is running.
+     */
+    public boolean isPowerless(NodeId node) {
+        Observed observed = instances.get(node);
+        return isContinuous
+                && !isRecent(continuousSinceNanos)
+                && !isRenewed(node)
+                && hasLog()
+                && (observed == null || observed.entry().commitsWithDatabase());
+    }
+
+    /**
+     * Returns true if the table shows that its log has every commit of the current epoch.
+     *
+     * @param own this node's entry, which may be newer than its row
+     */
+    public boolean holdsAllCommits(InstanceEntry own) {
+        return head().filter(LogHead::holdsLog)
+                .filter(head -> Stream.concat(instances(), Stream.of(own)).allMatch(entry -> hasCommitsOf(entry, head)))
+                .isPresent();
+    }
+
+    private static boolean hasCommitsOf(InstanceEntry entry, LogHead head) {
+        long epoch = entry.progress().epoch();
+        return entry.commitsWithDatabase()
+                && (epoch < head.epoch().number()
+                        || (epoch == head.epoch().number()
+                                && entry.progress().commit() <= head.log().lastIndex()));
     }
 
     boolean wasClusterActive() {

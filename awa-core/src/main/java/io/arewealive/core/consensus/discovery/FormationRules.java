@@ -57,8 +57,11 @@ public record FormationRules(boolean recover, boolean hasJoinAddresses) {
                 || (!usesDatabase && isCurrent(view, own) && hasRunningQuorum(view, voters))) {
             return waitBecause("the cluster may still have a quorum", "wait " + timeout + " (awa.discovery.timeout)");
         }
+        // A member knows the voters. If the database has all commits, the member need not wait for any other node.
+        boolean awaitsOnlyVoters = voters.usesDatabase() && isMember(view, own) && view.holdsAllCommits(own);
         String permanent = addresses(others.stream()
-                .filter(entry -> entry.permanent() && isMember(view, entry) && view.isGone(entry.node())));
+                .filter(entry -> entry.permanent() && isMember(view, entry) && view.isGone(entry.node()))
+                .filter(entry -> !awaitsOnlyVoters || voters.isVoter(entry.node())));
         if (!recover && !permanent.isEmpty()) {
             return needsConsent(
                     "the permanent nodes at " + permanent + " have the data of the cluster, and are not running");

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.discovery;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param name the name of the node; empty in the entries of earlier versions
  * @param hasReceivers whether the node can deliver alerts; false in the entries of earlier versions
  * @param incarnation identifies the process that wrote the entry; 0 in the entries of earlier versions
+ * @param protocol the node's {@link Protocol} version; 0 in the entries of earlier versions
  */
 public record InstanceEntry(
         NodeId node,
@@ -27,7 +29,8 @@ public record InstanceEntry(
         Progress progress,
         String name,
         boolean hasReceivers,
-        long incarnation) {
+        long incarnation,
+        int protocol) {
     private static final String KEY_PREFIX = "node/";
 
     /**
@@ -71,6 +74,11 @@ public record InstanceEntry(
         return !progress.equals(Progress.NONE);
     }
 
+    /** Returns true if the node, as a leader, commits nothing that the database lacks. */
+    public boolean commitsWithDatabase() {
+        return protocol >= Protocol.DATABASE_COMMITS;
+    }
+
     /** Encodes the entry. */
     public String content() {
         return DiscoveryRow.contentOf(
@@ -84,7 +92,8 @@ public record InstanceEntry(
                 progress.lastIndex(),
                 name,
                 hasReceivers,
-                incarnation);
+                incarnation,
+                protocol);
     }
 
     /** Returns the name and the address, for messages. */
@@ -115,7 +124,8 @@ public record InstanceEntry(
     }
 
     private InstanceEntry withoutQuorum() {
-        return new InstanceEntry(node, address, permanent, timeout, false, progress, name, hasReceivers, incarnation);
+        return new InstanceEntry(
+                node, address, permanent, timeout, false, progress, name, hasReceivers, incarnation, protocol);
     }
 
     /** Returns whether this is the row of a node. */
@@ -137,6 +147,7 @@ public record InstanceEntry(
                         Long.parseLong(values.next())),
                 values.hasNext() ? values.next() : "",
                 values.hasNext() && Boolean.parseBoolean(values.next()),
-                values.hasNext() ? Long.parseLong(values.next()) : 0));
+                values.hasNext() ? Long.parseLong(values.next()) : 0,
+                values.hasNext() ? Integer.parseInt(values.next()) : 0));
     }
 }

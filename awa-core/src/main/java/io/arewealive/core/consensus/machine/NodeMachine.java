@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.machine.formation.RefusedPeers;
 import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.machine.leases.LeaseExpiry;
 import io.arewealive.core.consensus.machine.leases.LeaseKeepAlives;
+import io.arewealive.core.consensus.machine.leases.UncommittedRenewals;
 import io.arewealive.core.consensus.machine.membership.Admission;
 import io.arewealive.core.consensus.machine.membership.AlertTimers;
 import io.arewealive.core.consensus.machine.membership.GracefulLeave;
@@ -102,6 +103,7 @@ public final class NodeMachine {
     private final LinearReads linearReads;
     private final LeaseExpiry leaseExpiry;
     private final LeaseKeepAlives keepAlives;
+    private final UncommittedRenewals uncommittedRenewals;
     private final LeaseChoice leaseChoice;
     private final LogNotices logNotices;
     private final WriteStallDetector writeStalls;
@@ -147,6 +149,7 @@ public final class NodeMachine {
         this.linearReads = new LinearReads(context, quorum);
         this.leaseExpiry = new LeaseExpiry(context, submissions);
         this.keepAlives = new LeaseKeepAlives(context, submissions, leaseExpiry);
+        this.uncommittedRenewals = new UncommittedRenewals(context, submissions, leaseExpiry);
         this.leaseChoice = new LeaseChoice(context);
         this.replication = new Replication(
                 context,
@@ -250,6 +253,7 @@ public final class NodeMachine {
             context.outbox().toRaft(new RaftInput.EntriesAwaited());
         }
         stepRaft();
+        uncommittedRenewals.tick();
         presence.updateCaughtUp();
         if (writeStalls.tick() && context.isLeader()) {
             presence.announceFacts();

@@ -25,6 +25,7 @@ final class DatabaseFollower {
     private long matched;
     private long round;
     private long lastResponse;
+    private long lastWriteSent;
     private long retryAt;
     private boolean isLagging;
     private long awaitedIndex;
@@ -34,6 +35,7 @@ final class DatabaseFollower {
         this.replica = replica;
         database = replica.database;
         lastResponse = replica.now;
+        lastWriteSent = replica.now;
         retryAt = replica.now;
     }
 
@@ -49,9 +51,17 @@ final class DatabaseFollower {
         return lastResponse;
     }
 
-    /** Returns true if commits wait briefly for the database even when the voters form a quorum without it. */
-    boolean isAwaited() {
-        return !isLagging && !database.isAway();
+    /**
+     * Returns until when the voters may confirm reads and lease renewals without the database. After that time, nodes
+     * that reach only the database may begin a new epoch.
+     */
+    long guardedUntil() {
+        return database.guardedUntil(lastWriteSent);
+    }
+
+    /** Returns true if the database is failing, or needs much longer than the voters to store entries. */
+    boolean isLate() {
+        return isLagging || database.isAway();
     }
 
     /**
@@ -59,7 +69,7 @@ final class DatabaseFollower {
      * heartbeat interval.
      */
     boolean isReady() {
-        return isAwaited() && matched > 0 && replica.now - lastResponse <= replica.timingNanos.heartbeat();
+        return !isLate() && matched > 0 && replica.now - lastResponse <= replica.timingNanos.heartbeat();
     }
 
     /**
@@ -70,24 +80,20 @@ final class DatabaseFollower {
     }
 
     long deadline() {
-        return isAwaited() && awaitedIndex > matched && awaitedUntil > replica.now ? awaitedUntil : TimingNanos.NEVER;
+        return !isLate() && awaitedIndex > matched && awaitedUntil > replica.now ? awaitedUntil : TimingNanos.NEVER;
     }
 
-    /**
-     * Returns the index that may be committed, given that a quorum has stored the log up to {@code index}. The commit
-     * waits briefly for the database, so that the entries survive the loss of all nodes.
-     */
-    long limit(long index) {
-        if (index <= Math.max(matched, replica.commit()) || !isAwaited()) {
+    /** Measures how long a commit waits for the database, given that a quorum has stored the log up to this index. */
+    void await(long index) {
+        if (index <= Math.max(matched, replica.commit()) || isLate()) {
             awaitedIndex = 0;
-            return index;
+            return;
         }
         if (matched >= awaitedIndex) {
             awaitedIndex = index;
             awaitedUntil = replica.now + maxWait();
         }
         isLagging = replica.now >= awaitedUntil;
-        return isLagging ? index : matched;
     }
 
     private long maxWait() {
@@ -117,6 +123,7 @@ final class DatabaseFollower {
         ownsHead = true;
         round = done.round();
         lastResponse = replica.now;
+        lastWriteSent = done.write().isCheck() ? lastWriteSent : done.at();
         matched = canContinue(head) ? head.log().lastIndex() : 0;
         isLagging &= matched < done.lastIndex() || replica.now - done.at() > maxWait();
     }

@@ -44,6 +44,7 @@ final class DatabaseVoter {
 
     private final Replica replica;
     private RaftInput.DatabaseUse use = RaftInput.DatabaseUse.NONE;
+    private RaftInput.EpochGuard guard = RaftInput.EpochGuard.NONE;
     private Optional<LogHead> head = Optional.empty();
 
     /**
@@ -75,6 +76,15 @@ final class DatabaseVoter {
 
     void use(RaftInput.DatabaseUse next) {
         use = next;
+    }
+
+    void guard(RaftInput.EpochGuard next) {
+        guard = next;
+    }
+
+    /** Returns until when no other node can begin a new epoch, given when the last applied write of the head was sent. */
+    long guardedUntil(long headSentNanos) {
+        return Math.max(headSentNanos, guard.rowSentNanos()) + guard.nanos();
     }
 
     /** Returns the last known head row of the database, or empty if the head must be read first. */

@@ -26,6 +26,9 @@ import java.util.TreeMap;
  *       quorum, late votes count until the candidate has entered another term.
  * </ol>
  *
+ * <p>If the database is in the quorum, every election needs its vote. A leader without the database could commit
+ * nothing.
+ *
  * <p>A node votes even if it does not know that it is a voter, because the membership change that made it a voter may
  * not have reached it yet.
  */
@@ -184,7 +187,9 @@ final class Election {
     private boolean isRoundWon() {
         return replica.role == RaftRole.CANDIDATE
                 ? granted.contains(replica.self) && hasMajority()
-                : replica.role == RaftRole.PRE_CANDIDATE && replica.deciders().hasQuorum(granted::contains);
+                : replica.role == RaftRole.PRE_CANDIDATE
+                        && replica.deciders().hasQuorum(granted::contains)
+                        && hasMajority();
     }
 
     /**
@@ -221,8 +226,25 @@ final class Election {
         }
     }
 
+    /**
+     * Requests the database's vote although the leader is running, because that leader cannot write to the database.
+     * Only the voter that gets the vote campaigns, so several voters can try this without deposing each other.
+     */
+    void replaceLeader() {
+        if (mayReplaceLeader() && !replica.database.isBehind()) {
+            replica.database.requestVote(replica.database.nextTerm());
+        }
+    }
+
+    private boolean mayReplaceLeader() {
+        return replica.role == RaftRole.FOLLOWER && replica.hasLiveLeader() && !suspended;
+    }
+
     /** Continues the election after granted pre-votes, votes or completed writes. Returns true if this node has won. */
     boolean advance() {
+        if (replica.database.hasVotedAhead() && mayReplaceLeader()) {
+            campaign(true);
+        }
         if (replica.role == RaftRole.PRE_CANDIDATE && hasMajority()) {
             preVoteWon();
         }
@@ -334,9 +356,8 @@ final class Election {
     }
 
     private boolean hasMajority() {
-        return Majority.of(
-                replica.deciders(),
-                voter -> voter.equals(Membership.DATABASE) ? hasDatabase() : granted.contains(voter));
+        return (!replica.membership().usesDatabase() || hasDatabase())
+                && replica.deciders().hasQuorum(voter -> voter.equals(Membership.DATABASE) || granted.contains(voter));
     }
 
     private boolean hasDatabase() {

@@ -71,19 +71,43 @@ final class LeaderTerm {
                         .toList()
                 : List.of();
         return new RaftView.Database(
-                database.matched() > 0, !database.isAwaited(), isNeeded, false, silent, replica.database.silence());
+                database.matched() > 0,
+                database.isLate(),
+                isNeeded,
+                storedByVoters(),
+                false,
+                silent,
+                replica.database.silence());
     }
 
-    /** Returns true if the responsive voters are not a quorum without the database. */
+    private long storedByVoters() {
+        boolean mayConfirm = replica.membership().has(QuorumRule.WHEEL)
+                && database.isLate()
+                && isGuarded()
+                && replica.commit() >= termStart;
+        return mayConfirm ? Math.max(0, Majority.reached(replica.deciders(), this::matched)) : 0;
+    }
+
+    /** Returns until when this leader can rule out a new epoch that it does not know of. */
+    private long guardedUntil() {
+        return replica.membership().has(QuorumRule.WHEEL) ? database.guardedUntil() : TimingNanos.NEVER;
+    }
+
+    private boolean isGuarded() {
+        return replica.now < guardedUntil();
+    }
+
+    /** Returns true if the responsive voters cannot confirm a read without the database. */
     private boolean needsDatabase() {
         if (!replica.membership().usesDatabase()) {
             return false;
         }
         long oldest = replica.now - SILENT_HEARTBEATS * replica.timingNanos.heartbeat();
-        return !replica.deciders()
-                .hasQuorum(voter -> !voter.equals(Membership.DATABASE)
-                        && !replica.suspects.contains(voter)
-                        && lastResponseNanos(voter) >= oldest);
+        return !isGuarded()
+                || !replica.deciders()
+                        .hasQuorum(voter -> !voter.equals(Membership.DATABASE)
+                                && !replica.suspects.contains(voter)
+                                && lastResponseNanos(voter) >= oldest);
     }
 
     /**
@@ -100,7 +124,7 @@ final class LeaderTerm {
     }
 
     void propose(RaftInput.Propose proposal) {
-        if (isFull()) {
+        if (isFull(proposal)) {
             drop(proposal.token(), RaftEffect.Dropped.Reason.BUSY);
         } else if (proposal.payload().length() > RaftCodec.MAX_PAYLOAD) {
             drop(proposal.token(), RaftEffect.Dropped.Reason.REFUSED);
@@ -199,14 +223,18 @@ final class LeaderTerm {
 
     /** Returns how long ago this leader last heard from a quorum, in nanoseconds. */
     long quorumAge() {
-        return replica.now - Majority.reached(replica.deciders(), this::lastResponseNanos);
+        return replica.now - Math.min(Majority.reached(replica.deciders(), this::lastResponseNanos), guardedUntil());
     }
 
-    /** Commits the entries that a quorum has on disk, if the last of them belongs to this term (Raft paper, 5.4.2). */
+    /**
+     * Commits the entries that a quorum has on disk, if the last of them belongs to this term (Raft paper, 5.4.2). If
+     * the database is in the quorum, it must have the entries too, so that they survive the loss of all nodes.
+     */
     void advanceCommit() {
         long index = Majority.reached(replica.deciders(), this::matched);
         if (replica.membership().usesDatabase()) {
-            index = database.limit(index);
+            database.await(index);
+            index = Math.min(index, database.matched());
         }
         if (index > replica.commit() && replica.log.termAt(index) == replica.term()) {
             long stored = index;
@@ -232,7 +260,9 @@ final class LeaderTerm {
         followers.forEach(this::send);
         departing.forEach(this::send);
         database.send(round, needsDatabase(), readRound);
-        reads.confirmed(Majority.reached(replica.deciders(), this::round));
+        if (isGuarded()) {
+            reads.confirmed(Majority.reached(replica.deciders(), this::round));
+        }
         transfer.pendingTarget().filter(this::hasWholeLog).ifPresent(this::requestCampaign);
     }
 
@@ -258,9 +288,9 @@ final class LeaderTerm {
         return positions;
     }
 
-    private boolean isFull() {
-        return transfer.isUnderWay()
-                || replica.log.lastIndex() - replica.durableCommit() >= replica.timing.maxUncommitted();
+    private boolean isFull(RaftInput.Propose proposal) {
+        long limit = (proposal.hasPriority() ? 2L : 1L) * replica.timing.maxUncommitted();
+        return transfer.isUnderWay() || replica.log.lastIndex() - replica.durableCommit() >= limit;
     }
 
     private boolean isSettled(Membership membership) {

@@ -11,6 +11,9 @@ public enum QuorumRule {
     /** The database alone. Any node may become the leader. */
     DATABASE,
 
-    /** The database and any one voter, or all voters. */
+    /**
+     * The database and any one voter, or all voters. A commit or an election always needs the database, so all voters
+     * without the database only confirm reads and lease renewals.
+     */
     WHEEL
 }

@@ -29,8 +29,17 @@ public sealed interface RaftInput {
      */
     record Ineligible(boolean ineligible) implements RaftInput {}
 
-    /** Append a command if this node is the leader. Answered by {@code Accepted} or {@code Dropped}. */
-    record Propose(long token, Bytes payload) implements RaftInput {}
+    /**
+     * Append a command if this node is the leader. Answered by {@code Accepted} or {@code Dropped}.
+     *
+     * @param hasPriority whether the command is accepted even if other commands are rejected as busy
+     */
+    record Propose(long token, Bytes payload, boolean hasPriority) implements RaftInput {
+        /** Creates a proposal without priority. */
+        public Propose(long token, Bytes payload) {
+            this(token, payload, false);
+        }
+    }
 
     /**
      * Start a linearizable read if this node is the leader. Answered by {@code ReadReady} or {@code Dropped}.
@@ -127,6 +136,20 @@ public sealed interface RaftInput {
             implements RaftInput {
         static final DatabaseUse NONE = new DatabaseUse(false, false, false, false, 0);
     }
+
+    /**
+     * Tells a leader for how long no other node can begin a new epoch.
+     *
+     * @param nanos the period that follows each successful write of the head, and of this node's row with a quorum. It
+     *     counts from when the write was sent
+     * @param rowSentNanos when the latest such write of the row was sent
+     */
+    record EpochGuard(long nanos, long rowSentNanos) implements RaftInput {
+        static final EpochGuard NONE = new EpochGuard(0, Long.MIN_VALUE);
+    }
+
+    /** The leader cannot write to the database, but this node can. If this node is a voter, it replaces the leader. */
+    record LeaderLostDatabase() implements RaftInput {}
 
     /**
      * The head row was read from the database.

@@ -136,7 +136,13 @@ public final class RaftMachine {
                 leadership
                         .map(LeaderTerm::databaseView)
                         .orElseGet(() -> new RaftView.Database(
-                                false, false, false, replica.database.hindersElection(), List.of(), Optional.empty())));
+                                false,
+                                false,
+                                false,
+                                0,
+                                replica.database.hindersElection(),
+                                List.of(),
+                                Optional.empty())));
     }
 
     /**
@@ -213,6 +219,10 @@ public final class RaftMachine {
     private void handleDatabase(RaftInput input) {
         if (input instanceof RaftInput.DatabaseUse use) {
             replica.database.use(use);
+        } else if (input instanceof RaftInput.EpochGuard guard) {
+            replica.database.guard(guard);
+        } else if (input instanceof RaftInput.LeaderLostDatabase) {
+            election.replaceLeader();
         } else if (input instanceof RaftInput.DatabaseWritten written) {
             replica.database.written(written.result());
             leadership.ifPresent(leading -> leading.database().written(written.result()));

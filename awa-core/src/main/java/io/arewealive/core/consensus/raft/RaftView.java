@@ -55,9 +55,10 @@ public record RaftView(
      * The state of the database, mostly as seen by the leader.
      *
      * @param hasLog whether the database held this leader's log after the last write
-     * @param isLate whether the database is failing or slow, so that commits wait for it only if they need it for a
-     *     quorum
-     * @param isNeeded whether the responsive voters are not a quorum without the database
+     * @param isLate whether the database is failing or slow
+     * @param isNeeded whether the responsive voters cannot confirm a read without the database
+     * @param storedByVoters the index up to which entries wait only for a late database; 0 if there are none, or if a
+     *     new epoch may have begun. Every later leader of this epoch has these entries
      * @param hasLostData on nodes other than the leader: whether there is no leader, and the database has lost entries
      * @param silentVoters the voters that have not replied to replication for an election timeout while the database is
      *     needed, even if other messages from them arrive
@@ -66,6 +67,7 @@ public record RaftView(
             boolean hasLog,
             boolean isLate,
             boolean isNeeded,
+            long storedByVoters,
             boolean hasLostData,
             List<NodeId> silentVoters,
             Optional<Silence> silence) {}

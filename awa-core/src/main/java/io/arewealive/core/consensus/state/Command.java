@@ -206,6 +206,11 @@ public interface Command {
         public CommandResult apply(CommandContext context) {
             context.beginEpoch();
             String name = context.table().find(survivor).isPresent() ? context.nameOf(survivor) : "a new node";
+            Map<String, String> details = Map.of("epoch", Long.toString(epoch), "survivor", name);
+            if (context.author().equals(OfflineLogSurvey.LOSSLESS_RECOVERY)) {
+                String message = "epoch " + epoch + " begins: " + name + " continues with all data from the database";
+                return context.addEvent(EventType.QUORUM, Severity.INFO, "cluster", message, details);
+            }
             String cause = context.author().equals(OfflineLogSurvey.AUTOMATIC_RECOVERY)
                     ? context.author()
                     : "awa recover --force";
@@ -215,7 +220,7 @@ public interface Command {
                     "cluster",
                     "epoch " + epoch + " begins: " + name + " continues without the former quorum (" + cause
                             + "); what only the others had is lost",
-                    Map.of("epoch", Long.toString(epoch), "survivor", name));
+                    details);
         }
     }
 

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.state;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.core.base.wire.Bytes;
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.base.wire.WireException;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
@@ -29,14 +30,17 @@ public final class OfflineLogSurvey {
     /** The author name of an automatic recovery, which no operator has requested. */
     static final String AUTOMATIC_RECOVERY = "awa.discovery";
 
+    /** The author name of an automatic recovery that has lost no commit. */
+    static final String LOSSLESS_RECOVERY = "awa.discovery.quorum";
+
     private final RecoveredState recovered;
     private final ClusterState state;
-    private final Set<NodeId> voters;
+    private final Membership membership;
 
-    private OfflineLogSurvey(RecoveredState recovered, ClusterState state, Set<NodeId> voters) {
+    private OfflineLogSurvey(RecoveredState recovered, ClusterState state, Membership membership) {
         this.recovered = recovered;
         this.state = state;
-        this.voters = voters;
+        this.membership = membership;
     }
 
     /**
@@ -55,7 +59,7 @@ public final class OfflineLogSurvey {
             }
             state.apply(entry, membership);
         }
-        return new OfflineLogSurvey(recovered, state, membership.voters());
+        return new OfflineLogSurvey(recovered, state, membership);
     }
 
     public TableView table() {
@@ -64,7 +68,7 @@ public final class OfflineLogSurvey {
 
     /** Returns the voters according to the latest membership in the log. */
     public Set<NodeId> voters() {
-        return voters;
+        return membership.voters();
     }
 
     /** The initial state of an epoch. */
@@ -96,23 +100,36 @@ public final class OfflineLogSurvey {
      * data in this log, or is an empty cluster if the node has no data.
      *
      * @param settings the cluster-wide settings of an empty cluster
-     * @param notice a write that is applied to the key-value store if the cluster continues with existing data
+     * @param notice a write that is applied to the key-value store if the cluster continues with existing data,
+     *     but may have lost commits
+     * @param isLossless whether the discovery table shows that this log has every commit
      */
     public InitialState form(
-            NodeId self, ClusterEntry cluster, Map<String, String> settings, KvWrite notice, long wallMillis) {
+            NodeId self,
+            ClusterEntry cluster,
+            Map<String, String> settings,
+            KvWrite notice,
+            boolean isLossless,
+            long wallMillis) {
         if (recovered.snapshot().index() == 0) {
             return new InitialState(
                     RecoveredState.forBootstrap(self).snapshot(),
                     ClusterState.bootstrapSnapshot(cluster.clusterId(), settings, cluster.tokenFloor()));
         }
-        SnapshotMeta meta =
-                applyRecovery(self, cluster.epoch(), cluster.epoch().origin(), wallMillis, AUTOMATIC_RECOVERY);
+        boolean isQuiet = isLossless && hasCommittedWithDatabase();
+        String author = isQuiet ? LOSSLESS_RECOVERY : AUTOMATIC_RECOVERY;
+        SnapshotMeta meta = applyRecovery(self, cluster.epoch(), cluster.epoch().origin(), wallMillis, author);
         state.kv().startTokensAfter(cluster.tokenFloor());
-        state.kv()
-                .apply(
-                        notice,
-                        new WriteContext(AUTOMATIC_RECOVERY, wallMillis, Long.MAX_VALUE, change -> {}, lease -> {}));
+        if (!isQuiet) {
+            state.kv().apply(notice, new WriteContext(author, wallMillis, Long.MAX_VALUE, change -> {}, lease -> {}));
+        }
         return new InitialState(meta, state.snapshot());
+    }
+
+    /** Returns true if none of the last voters can have committed an entry without the database. */
+    private boolean hasCommittedWithDatabase() {
+        return membership.usesDatabase()
+                && membership.allVoters().allMatch(voter -> state.protocol(voter) >= Protocol.DATABASE_COMMITS);
     }
 
     private SnapshotMeta applyRecovery(NodeId survivor, Epoch epoch, UUID id, long wallMillis, String author) {

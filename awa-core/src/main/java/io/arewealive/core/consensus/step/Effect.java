@@ -109,8 +109,11 @@ public sealed interface Effect {
     /**
      * Starts the given epoch on disk, with this node as the only voter. The epoch continues from {@code storedLog} if
      * it is present, and otherwise from this node's current log. Answered by {@link Input.ClusterFormed}.
+     *
+     * @param isLossless whether the discovery table shows that this log has every commit of the previous epoch
      */
-    record FormCluster(ClusterEntry cluster, QuorumRule rule, Optional<RecoveredState> storedLog) implements Effect {}
+    record FormCluster(ClusterEntry cluster, QuorumRule rule, Optional<RecoveredState> storedLog, boolean isLossless)
+            implements Effect {}
 
     /** A request to the discovery table. */
     sealed interface DatabaseQuery extends Effect {}

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.discovery.InstanceEntry.Progress;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.Membership;
@@ -72,7 +73,8 @@ class FormationRulesTest {
     /** As during the change of a running cluster to a database, if its nodes are paused or cut off. */
     @Test
     void newNodeWithJoinAddressesNeverFormsTheFirstCluster() {
-        var empty = new InstanceEntry(id(9), "127.0.0.1:7809", false, TIMEOUT, false, Progress.NONE, "n9", false, 1);
+        var empty = new InstanceEntry(
+                id(9), "127.0.0.1:7809", false, TIMEOUT, false, Progress.NONE, "n9", false, 1, Protocol.VERSION);
         for (long second = 0; second < 3 * TIMEOUT.toSeconds(); second++) {
             view.read(List.of(), TIMEOUT, Duration.ofSeconds(second).toNanos());
         }
@@ -126,7 +128,16 @@ class FormationRulesTest {
     private static InstanceEntry entry(int number, long commit) {
         var progress = new Progress(Epoch.FIRST.number(), true, commit, commit);
         return new InstanceEntry(
-                id(number), "127.0.0.1:780" + number, false, TIMEOUT, false, progress, "n" + number, false, 1);
+                id(number),
+                "127.0.0.1:780" + number,
+                false,
+                TIMEOUT,
+                false,
+                progress,
+                "n" + number,
+                false,
+                1,
+                Protocol.VERSION);
     }
 
     private static NodeId id(int number) {

@@ -254,29 +254,27 @@ class DatabaseQuorumTest {
     }
 
     @Test
-    void allVotersContinueWithoutTheDatabase() {
+    void nothingIsAcknowledgedWithoutTheDatabase() {
         form(3);
         database.isUnavailable = true;
-        cluster.run(LONG);
-        assertTrue(write(2, "second"));
 
-        lose(1);
+        assertFalse(write(2, "second"));
         cluster.run(SOON);
-        assertProblem(2, "missing: the database, n1");
-
+        assertProblem(2, "missing: the database");
+        lose(1);
         database.isUnavailable = false;
         cluster.settle(SOON, 2, 3);
+        assertTrue(write(2, "third"));
     }
 
     @Test
-    void hangingDatabaseDelaysOneWrite() {
+    void writeWaitsForAHangingDatabase() {
         form(2);
-        database.hangsUntilNanos = cluster.nanos() + LONG.toNanos();
-        long begin = cluster.nanos();
+        database.hangsUntilNanos = cluster.nanos() + Duration.ofSeconds(3).toNanos();
 
-        IntStream.range(0, 10).forEach(count -> assertTrue(write(2, "key")));
+        assertTrue(write(2, "second"));
 
-        assertEquals(0.5, (cluster.nanos() - begin) / 1e9, 0.1);
+        assertEquals(List.of("second"), database.storedKeys(List.of("second")));
     }
 
     @Test
@@ -405,12 +403,12 @@ class DatabaseQuorumTest {
     }
 
     @Test
-    void copyThatJoinedWhileTheDatabaseWasDownIsRemoved() {
+    void copyDoesNotJoinWhileTheDatabaseIsDown() {
         form(2);
         database.isUnavailable = true;
         cluster.run(SOON);
         database.startOnCopy(3);
-        cluster.settle(SOON, 1, 3);
+        cluster.run(SOON);
 
         database.isUnavailable = false;
         cluster.run(LONG);
@@ -494,19 +492,20 @@ class DatabaseQuorumTest {
         assertEquals(List.of(), status(1).problems());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void stopWarnsIfTheDatabaseMayLackWrites(boolean isUnreachable) {
-        form(2);
-        if (isUnreachable) {
-            database.disconnect(1);
-            database.disconnect(2);
-        }
-        cluster.run(LONG);
+    @Test
+    void leaderWithoutTheDatabaseHandsOverAsSoonAsItStops() {
+        form(3);
+        database.disconnect(1);
+        cluster.runUntil(
+                SOON, "a failed request", () -> status(1).problems().toString().contains("cannot be used"));
 
-        cluster.stop(1, 2);
+        assertTrue(cluster.stop(1).toMillis() < 100);
 
-        assertEquals(isUnreachable, cluster.host(1).logLines.toString().contains("is stopping while the database"));
+        cluster.runUntil(
+                Duration.ofMillis(300),
+                "a successor",
+                () -> status(2).leader().filter(name -> !name.equals("n1")).isPresent());
+        assertTrue(write(2, "second"));
     }
 
     private void form(int size) {

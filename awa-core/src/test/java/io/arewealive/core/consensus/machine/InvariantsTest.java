@@ -62,6 +62,6 @@ class InvariantsTest {
                 true,
                 Map.of(),
                 Map.of(),
-                new RaftView.Database(false, false, false, false, List.of(), Optional.empty()));
+                new RaftView.Database(false, false, false, 0, false, List.of(), Optional.empty()));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,8 @@ class DatabaseElectionTest {
                 List.of(RaftRole.LEADER, 3L, true),
                 List.of(node.view().role(), node.view().commit(), node.view().isSettled()));
         assertEquals(
-                new RaftView.Database(true, false, true, false, List.of(), Optional.of(new RaftView.Silence(50, 2, 0))),
+                new RaftView.Database(
+                        true, false, true, 0, false, List.of(), Optional.of(new RaftView.Silence(50, 2, 0))),
                 node.view().database());
     }
 
@@ -255,7 +257,7 @@ class DatabaseElectionTest {
     }
 
     @Test
-    void allVotersCommitWithoutTheDatabaseAfterHalfASecond() {
+    void allVotersCommitNothingWithoutTheDatabase() {
         lead(QuorumRule.WHEEL, 1, 2);
         node.run(new RaftInput.Propose(1, Bytes.EMPTY));
         assertTrue(node.machine().awaitsMessages());
@@ -268,8 +270,11 @@ class DatabaseElectionTest {
                 List.of(node.view().commit(), node.view().database().isNeeded()));
         pass(200);
         assertEquals(
-                List.of(4L, true),
-                List.of(node.view().commit(), node.view().database().isNeeded()));
+                List.of(3L, true, 4L),
+                List.of(
+                        node.view().commit(),
+                        node.view().database().isNeeded(),
+                        node.view().database().storedByVoters()));
         assertEquals(
                 List.of(1L, 0L, OptionalLong.of(4), OptionalLong.empty()),
                 List.of(
@@ -282,6 +287,71 @@ class DatabaseElectionTest {
         assertEquals(List.of(), node.view().database().silentVoters());
         pass(1);
         assertEquals(List.of(id(2)), node.view().database().silentVoters());
+    }
+
+    /** The write of the head was sent at 500 ms, and is answered much later. */
+    @ParameterizedTest
+    @CsvSource({"0, 12499, true", "0, 12500, false", "3000, 14999, true", "3000, 15000, false"})
+    void votersConfirmWithoutTheDatabaseOnlyWhileNoEpochCanBegin(long rowMillis, long millis, boolean confirms) {
+        lead(QuorumRule.WHEEL, 1, 2);
+        node.run(new RaftInput.Propose(1, Bytes.EMPTY));
+        node.advance(4_000 * MILLI);
+        node.run(APPLIED, new RaftInput.EpochGuard(12_000 * MILLI, rowMillis * MILLI));
+        node.run(new RaftInput.Propose(2, Bytes.EMPTY), new RaftInput.Read(3, true));
+        node.run(new RaftInput.DatabaseWritten(LogWrite.Result.UNKNOWN));
+        node.advance(millis * MILLI - node.now());
+
+        List<RaftEffect> effects = node.receiveAndWrite(2, new RaftMessage.AppendReply(50, 2, 5));
+
+        assertEquals(
+                confirms ? 1 : 0, effects(effects, RaftEffect.ReadReady.class).size());
+        assertEquals(confirms ? 5 : 0, node.view().database().storedByVoters());
+        pass(1_999);
+        assertEquals(RaftRole.LEADER, node.view().role());
+        pass(2);
+        assertEquals(RaftRole.FOLLOWER, node.view().role());
+    }
+
+    @Test
+    void allVotersElectNobodyWithoutTheDatabase() {
+        start(QuorumRule.WHEEL, 1, 2);
+        node.receiveAndWrite(2, new RaftMessage.Append(2, 1, 2, 2, 2, List.of()));
+        node.receiveAndWrite(2, new RaftMessage.TimeoutNow(2));
+
+        node.receiveAndWrite(2, new RaftMessage.VoteReply(50, true));
+
+        assertEquals(RaftRole.CANDIDATE, node.view().role());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"APPLIED, LEADER, 50", "CONFLICT, FOLLOWER, 2"})
+    void voterDeposesALeaderWithoutTheDatabaseOnlyOnceItHasTheVote(LogWrite.Result result, RaftRole role, long term) {
+        start(QuorumRule.WHEEL, 1, 2, 3);
+        read(SAME, false);
+        node.receiveAndWrite(2, new RaftMessage.Append(2, 1, 2, 2, 2, List.of()));
+
+        assertEquals(1, writes(node.run(new RaftInput.LeaderLostDatabase())).size());
+        node.run(new RaftInput.DatabaseWritten(result));
+
+        assertEquals(
+                List.of(role, term), List.of(node.view().role(), node.view().term()));
+    }
+
+    @Test
+    void renewalIsAcceptedWhenTheLogIsFull() {
+        lead(QuorumRule.WHEEL, 1, 2);
+        node.run(LongStream.range(0, 1_000)
+                .mapToObj(token -> new RaftInput.Propose(token, Bytes.EMPTY))
+                .toArray(RaftInput[]::new));
+
+        List<RaftEffect> effects =
+                node.run(new RaftInput.Propose(-1, Bytes.EMPTY), new RaftInput.Propose(-2, Bytes.EMPTY, true));
+
+        assertEquals(
+                List.of(-2L),
+                effects(effects, RaftEffect.Accepted.class).stream()
+                        .map(RaftEffect.Accepted::token)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -313,7 +383,7 @@ class DatabaseElectionTest {
                         Bytes.EMPTY,
                         List.of(command(2, 2))));
         node.advance(500 * MILLI);
-        node.run(new RaftInput.DatabaseUse(true, true, false, false, 50));
+        node.run(new RaftInput.DatabaseUse(true, true, false, false, 50), new RaftInput.EpochGuard(12_000 * MILLI, 0));
     }
 
     private void receiveTransfer(QuorumRule rule) {

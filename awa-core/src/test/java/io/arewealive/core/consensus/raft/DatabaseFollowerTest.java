@@ -74,21 +74,25 @@ class DatabaseFollowerTest {
     }
 
     @Test
-    void commitWaitsHalfASecondAndThenNotUntilTheDatabaseHasCaughtUp() {
+    void databaseIsLateAfterHalfASecondUntilItHasCaughtUp() {
         lead(QuorumRule.WHEEL, head(5, 4, 2, 3));
         assertFalse(follower.isReady());
         writeAll();
-        assertEquals(List.of(4L, Long.MAX_VALUE), List.of(follower.limit(4), follower.deadline()));
+        follower.await(4);
+        assertEquals(Long.MAX_VALUE, follower.deadline());
         append(2);
 
-        assertEquals(List.of(4L, replica.now + 500 * MILLI), List.of(follower.limit(6), follower.deadline()));
+        follower.await(6);
+        assertEquals(replica.now + 500 * MILLI, follower.deadline());
         replica.now += 499 * MILLI;
-        assertEquals(4, follower.limit(6));
+        follower.await(6);
+        assertFalse(follower.isLate());
         replica.now += MILLI;
-        assertEquals(List.of(Long.MAX_VALUE, 6L), List.of(follower.deadline(), follower.limit(6)));
+        assertEquals(Long.MAX_VALUE, follower.deadline());
+        follower.await(6);
 
         for (int millis : new int[] {0, 501, 500}) {
-            assertFalse(follower.isAwaited());
+            assertTrue(follower.isLate());
             replica.now += 100 * MILLI;
             assertTrue(send(0, false).isPresent());
             replica.now += millis * MILLI;

@@ -6,6 +6,7 @@ import io.arewealive.command.Refusal;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.WireException;
+import io.arewealive.core.consensus.CommandResult;
 import io.arewealive.core.consensus.machine.commands.PendingCommand.Stage;
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.MachinePart;
@@ -15,10 +16,12 @@ import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.Envelope;
+import io.arewealive.core.consensus.state.RecentCommands;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.Message.SubmitResult;
+import io.arewealive.kv.KvKeys;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Severity;
 import java.time.Duration;
@@ -32,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -204,7 +208,7 @@ public final class CommandSubmissions implements MachinePart {
                     context.raft().applied());
             return;
         }
-        if (pending.size() >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES) {
+        if (isOverloaded(envelope)) {
             rejectOverload(envelope.id(), client);
             return;
         }
@@ -221,6 +225,38 @@ public final class CommandSubmissions implements MachinePart {
         byDeadline.add(created);
         waitingCount++;
         route(created);
+    }
+
+    /** Returns true if no further command is accepted. Renewals have a reserve, so that a backlog stops no work. */
+    private boolean isOverloaded(Envelope envelope) {
+        int factor = isOwnRenewal(envelope) ? 2 : 1;
+        return pending.size() >= factor * MAX_PENDING || pendingBytes >= factor * MAX_PENDING_BYTES;
+    }
+
+    private static boolean isOwnRenewal(Envelope envelope) {
+        return KvKeys.isOwnAuthor(envelope.author()) && envelope.command().isRenewal();
+    }
+
+    /**
+     * Reports AWA's own lease renewals in a range of this leader's log as done, although they are not committed yet.
+     *
+     * @param after the index before the range
+     * @param last the last index of the range
+     * @param renew renews the given leases on this leader, and returns false if it cannot
+     */
+    public void confirmRenewals(long after, long last, Predicate<List<Long>> renew) {
+        var done = new CommandResult(
+                CommandResult.Code.DONE, context.state().kv().totals().revision(), 0, "");
+        for (PendingCommand p :
+                List.copyOf(byIndex.subMap(after, false, last, true).values())) {
+            // A command has no effect if it is so old that the outcome of an earlier attempt may have been forgotten.
+            boolean takesEffect = p.index - p.envelope.since() < RecentCommands.MAX_OUTCOMES;
+            if (isOwnRenewal(p.envelope)
+                    && takesEffect
+                    && renew.test(p.envelope.command().renewedLeases())) {
+                finish(p, done.outcome(p.id(), false), context.raft().applied());
+            }
+        }
     }
 
     private void rejectOverload(CommandId id, CommandClient client) {
@@ -263,7 +299,7 @@ public final class CommandSubmissions implements MachinePart {
             byToken.put(p.token, p);
             context.outbox()
                     .toRaft(new RaftInput.Propose(
-                            p.token, p.envelope.at(context.wallMillis()).encode()));
+                            p.token, p.envelope.at(context.wallMillis()).encode(), isOwnRenewal(p.envelope)));
             return;
         }
         if (p.leaderOnly) {

@@ -84,7 +84,8 @@ public final class Epochs {
                         : new Effect.LogLine(
                                 Severity.WARNING,
                                 "formed " + which + " again as epoch "
-                                        + cluster.epoch().number() + ", because its previous nodes are gone; it "
+                                        + cluster.epoch().number()
+                                        + ", because its previous voters are gone or cannot reach the database; it "
                                         + describeData()));
         context.beginEpoch(cluster.epoch());
         conflictingNodes.clear();

@@ -1,7 +1,6 @@
 package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.raft.Membership;
-import io.arewealive.core.consensus.raft.QuorumRule;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.NodeId;
 import java.util.ArrayList;
@@ -35,12 +34,16 @@ public final class Quorum {
 
     /**
      * Returns true if this node observes enough voters as online to form a quorum. The database does not count while it
-     * serves another leader.
+     * serves another leader. If the database is in the quorum, an election needs it even if all voters are online.
      */
     public boolean isReachable() {
-        return context.raft()
-                .deciders()
-                .hasQuorum(id -> id.equals(Membership.DATABASE) ? isDatabaseAvailable() : context.isOnline(id));
+        boolean lacksDatabase = context.raft().membership().usesDatabase()
+                && !context.raft().quorum()
+                && !context.discovery().isReached();
+        return !lacksDatabase
+                && context.raft()
+                        .deciders()
+                        .hasQuorum(id -> id.equals(Membership.DATABASE) ? isDatabaseAvailable() : context.isOnline(id));
     }
 
     /**
@@ -142,9 +145,7 @@ public final class Quorum {
         if (context.discovery().isReached()) {
             return "no quorum: the voters may have newer data than the database; missing: " + voters;
         }
-        return membership.has(QuorumRule.DATABASE)
-                ? "no quorum: every decision needs the database; missing: the database"
-                : "no quorum: the database or all voters are needed; missing: the database, " + voters;
+        return "no quorum: every decision needs the database; missing: the database";
     }
 
     private String remedy() {

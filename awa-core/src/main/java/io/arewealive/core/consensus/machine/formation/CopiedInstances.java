@@ -88,9 +88,8 @@ final class CopiedInstances {
             return true;
         }
         if (!view.isCurrent() && !isMissing) {
-            // Accept the join request unchecked while this node cannot read the table. After a change of the database
-            // password, for example, only new instances can reach the database.
-            return false;
+            // Give no reason while this node cannot read the table. The sender repeats its request.
+            return true;
         }
         context.send(
                 from,

@@ -16,6 +16,7 @@ import io.arewealive.core.consensus.machine.replication.LogRequests;
 import io.arewealive.core.consensus.machine.replication.Replication;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.raft.QuorumRule;
+import io.arewealive.core.consensus.raft.RaftInput;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
@@ -42,6 +43,12 @@ public final class DatabaseDiscovery implements MachinePart {
     private static final long CONFLICT_JITTER_NANOS = Duration.ofMillis(40).toNanos();
     private static final long MIN_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
+    /**
+     * The part of the timeout for which a leader keeps work going without the database. The rest is a margin for clock
+     * drift.
+     */
+    private static final int GUARD_PERCENT = 80;
+
     private final MachineContext context;
     private final DiscoverySetup setup;
     private final Replication replication;
@@ -52,6 +59,7 @@ public final class DatabaseDiscovery implements MachinePart {
     private final SelfFencing selfFencing;
     private final Exclusion exclusion;
     private final LogTakeover takeover;
+    private final LeaderWatch leaderWatch;
     private final CopiedInstances copies;
     private final OutsideInstances outside;
     private final DirectoryLineage lineage;
@@ -61,19 +69,22 @@ public final class DatabaseDiscovery implements MachinePart {
     private Optional<Request> pending = Optional.empty();
     private Optional<ClusterEntry> claimed = Optional.empty();
     private Optional<RecoveredState> claimedLog = Optional.empty();
+    private boolean isClaimLossless;
     private Optional<String> failure = Optional.empty();
     private Optional<Problem> unsafeTable = Optional.empty();
     private Optional<FormationRules.Obstacle> obstacle = Optional.empty();
     private long lastRequest;
     private long nextNanos;
     private long earliestNanos;
+    private long quorumRowSentNanos = Long.MIN_VALUE;
     private boolean wasSynced;
+    private boolean wasWatching;
     private boolean isRegistered;
     private boolean isForming;
     private long runningVoters;
     private Optional<ProblemCode> loggedFailure = Optional.empty();
 
-    private record Request(long number, long sentNanos, boolean writes, Duration timeout) {}
+    private record Request(long number, long sentNanos, boolean writes, boolean reportsQuorum, Duration timeout) {}
 
     /**
      * Creates the discovery for one node.
@@ -95,6 +106,7 @@ public final class DatabaseDiscovery implements MachinePart {
         this.selfFencing = new SelfFencing(context);
         this.exclusion = new Exclusion(context, view);
         this.takeover = new LogTakeover(context, view, exclusion, replication, enter);
+        this.leaderWatch = new LeaderWatch(context, view);
         this.copies = new CopiedInstances(context, view);
         this.outside = new OutsideInstances(context, view);
         this.lineage = new DirectoryLineage(context, view, replication, setup.lineage(), random);
@@ -192,6 +204,8 @@ public final class DatabaseDiscovery implements MachinePart {
     public void beginStep() {
         updatePermission();
         takeover.update();
+        long guardNanos = context.discovery().publishedTimeout().toNanos() / 100 * GUARD_PERCENT;
+        context.outbox().toRaft(new RaftInput.EpochGuard(guardNanos, quorumRowSentNanos));
     }
 
     private void updatePermission() {
@@ -225,11 +239,17 @@ public final class DatabaseDiscovery implements MachinePart {
             failed("it has not answered for " + Units.format(LogRequests.TIMEOUT));
             return;
         }
-        List<RowChange> changes = view.isCurrent() && !lineage.isForeign() ? nextChanges() : List.of();
+        boolean writes = view.isCurrent() && !lineage.isForeign();
+        if (writes) {
+            entries.updateMembership();
+        }
+        InstanceEntry own = entries.own(timeout());
+        List<RowChange> changes = writes ? nextChanges(own) : List.of();
         context.discovery().readingBegun();
         earliestNanos = context.nanos() + MIN_PAUSE_NANOS;
         wasSynced = context.isSynced();
-        pending = Optional.of(new Request(++lastRequest, context.nanos(), !changes.isEmpty(), timeout()));
+        wasWatching = leaderWatch.isWatching();
+        pending = Optional.of(new Request(++lastRequest, context.nanos(), writes, own.quorum(), timeout()));
         if (context.discovery().hasPublished(timeout())) {
             // If the request writes a shorter timeout to this node's row, assume the shorter timeout from now on,
             // because the database may apply the write at any moment.
@@ -247,12 +267,13 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         long due = context.discovery().wantsReading() ? Math.min(nextNanos, earliestNanos) : nextNanos;
         return pending.map(request -> request.sentNanos() + LogRequests.TIMEOUT.toNanos())
-                .orElse(wasSynced == context.isSynced() ? due : context.nanos());
+                .orElse(
+                        wasSynced == context.isSynced() && wasWatching == leaderWatch.isWatching()
+                                ? due
+                                : context.nanos());
     }
 
-    private List<RowChange> nextChanges() {
-        entries.updateMembership();
-        InstanceEntry own = entries.own(timeout());
+    private List<RowChange> nextChanges(InstanceEntry own) {
         boolean usesDatabase = view.hasLog() || (context.raft().membership().usesDatabase() && !takeover.isAhead());
         if (usesDatabase) {
             awaitElection();
@@ -276,6 +297,7 @@ public final class DatabaseDiscovery implements MachinePart {
         }
         claimed = Optional.of(entries.nextCluster());
         claimedLog = takeover.logForEpoch();
+        isClaimLossless = view.holdsAllCommits(own);
         return with(entries.claim(claimed.get(), timeout()), lineage.claim());
     }
 
@@ -343,7 +365,8 @@ public final class DatabaseDiscovery implements MachinePart {
         exclusion.tableRead();
         if (request.writes() && listed.applied()) {
             renewed(request);
-            nextNanos = now + (context.isSynced() ? configuredTimeout().toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
+            boolean isCalm = context.isSynced() && !leaderWatch.isWatching();
+            nextNanos = now + (isCalm ? configuredTimeout().toNanos() / RENEWALS_PER_TIMEOUT : POLL_NANOS);
         } else {
             nextNanos = now + (request.writes() ? random.nextLong(CONFLICT_JITTER_NANOS) : 0);
         }
@@ -352,7 +375,7 @@ public final class DatabaseDiscovery implements MachinePart {
         if (claimed.isPresent() && claimed.equals(view.cluster()) && !entries.isForeign()) {
             isForming = true;
             replication.pause();
-            context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog));
+            context.emit(new Effect.FormCluster(claimed.get(), setup.quorum().ruleFor(1), claimedLog, isClaimLossless));
             dropClaim();
         } else if (context.isSynced() && claimedLog.isPresent()) {
             // Abandon the attempt to form the cluster, because the cluster works again. The database may still apply
@@ -372,6 +395,10 @@ public final class DatabaseDiscovery implements MachinePart {
         context.discovery().registered();
         context.discovery().timeoutPublished(request.timeout());
         selfFencing.renewed(request.sentNanos(), view);
+        leaderWatch.renewed(request.sentNanos());
+        if (request.reportsQuorum() && !entries.isSuperseded() && !entries.isForeign()) {
+            quorumRowSentNanos = request.sentNanos();
+        }
         if (failure.isPresent()) {
             failure = Optional.empty();
             unsafeTable = Optional.empty();
@@ -489,7 +516,7 @@ public final class DatabaseDiscovery implements MachinePart {
                 "the table awa_discovery cannot be used: " + reason,
                 !context.raft().membership().has(QuorumRule.MAJORITY)
                                 || (!context.member().inCluster() && setup.quorum() != QuorumSetting.INSTANCES)
-                        ? "fix the cause; until then work requires two or more voters, all reachable, and new instances cannot join"
+                        ? "fix the cause; nothing is lost, but without the database no write, lock or run can start, and new instances cannot join"
                         : "fix the cause; until then a running cluster continues, but new instances cannot join");
     }
 

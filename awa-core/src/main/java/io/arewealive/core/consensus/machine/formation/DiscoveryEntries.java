@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine.formation;
 
+import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.bootstrap.BootstrapConsensus;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
@@ -131,7 +132,8 @@ final class DiscoveryEntries {
                 progress,
                 self.name(),
                 hasReceivers.getAsBoolean(),
-                context.setup().incarnation());
+                context.setup().incarnation(),
+                Protocol.VERSION);
     }
 
     private boolean isPermanent() {
@@ -154,7 +156,8 @@ final class DiscoveryEntries {
             }
         }
         if (context.isLeader() && own.quorum()) {
-            changes.addAll(deleteGone(node -> context.state().table().find(node).isEmpty()));
+            changes.addAll(delete(node ->
+                    view.isGone(node) && context.state().table().find(node).isEmpty()));
         }
         return changes;
     }
@@ -183,7 +186,7 @@ final class DiscoveryEntries {
         long floor = Math.max(lastToken() + KvState.MAX_LOST_GRANTS, FencingTokens.floorAt(context.wallMillis()));
         // Keep the recorded stop time only if all previous nodes have deleted their rows, which shows a clean stop. If
         // a node is gone but its row remains, that node may have worked after the recorded time.
-        boolean allStoppedCleanly = deleteGone(node -> true).isEmpty();
+        boolean allStoppedCleanly = delete(this::isLeftBehind).isEmpty();
         return view.cluster()
                 .map(stored -> new ClusterEntry(
                         stored.clusterId(),
@@ -194,11 +197,11 @@ final class DiscoveryEntries {
     }
 
     /**
-     * Returns the changes that let this node form the cluster. They fail if a node that seemed gone has renewed its
-     * entry meanwhile.
+     * Returns the changes that let this node form the cluster. They fail if a node that is left behind has renewed its entry
+     * meanwhile, because that renewal lets the node go on working.
      */
     List<RowChange> claim(ClusterEntry next, Duration timeout) {
-        List<RowChange> changes = new ArrayList<>(deleteGone(node -> true));
+        List<RowChange> changes = new ArrayList<>(delete(this::isLeftBehind));
         changes.add(put(next));
         LogHead head = view.headOf(view.cluster().orElse(next));
         if (head.revision() != RowChange.ABSENT || QuorumChoice.own(context) != QuorumSetting.INSTANCES) {
@@ -219,10 +222,14 @@ final class DiscoveryEntries {
         return changes;
     }
 
-    private List<RowChange> deleteGone(Predicate<NodeId> which) {
+    private boolean isLeftBehind(NodeId node) {
+        return view.isGone(node) || view.isPowerless(node);
+    }
+
+    private List<RowChange> delete(Predicate<NodeId> which) {
         return view.instances()
                 .map(InstanceEntry::node)
-                .filter(node -> !node.equals(context.self()) && view.isGone(node) && which.test(node))
+                .filter(node -> !node.equals(context.self()) && which.test(node))
                 .flatMap(node -> view.rowOf(node).stream())
                 .map(RowChange::delete)
                 .toList();

@@ -126,7 +126,7 @@ public final class LeaseExpiry implements MachinePart {
     }
 
     /**
-     * Restarts the timers of leases for a keep-alive. Returns false, and changes nothing, if any of the leases no
+     * Restarts the timers of leases for a renewal that is not committed. Returns false, and changes nothing, if any of the leases no
      * longer exists or is about to expire.
      */
     boolean restart(List<Long> leases) {
@@ -134,11 +134,7 @@ public final class LeaseExpiry implements MachinePart {
         for (long lease : leases) {
             Due due = byLease.get(lease);
             Optional<Term> term = context.state().kv().term(lease);
-            if (!isLeader
-                    || due == null
-                    || due.isExpiring()
-                    || term.isEmpty()
-                    || !context.state().kv().holdsLeadership(lease)) {
+            if (!isLeader || due == null || due.isExpiring() || term.isEmpty()) {
                 return false;
             }
             restarted.add(due.notBefore(context.nanos() + durationNanos(term.get())));

@@ -119,7 +119,7 @@ public final class GracefulLeave implements MachinePart {
                 (context.liveness().in(NodeState.ONLINE).isEmpty() && !usesDatabase) || !quorum.isReachable();
         if (!context.member().inCluster()
                 || isReplaced
-                || (usesDatabase ? isLastNode() || isPairWithoutDatabase() : remainsVoter())
+                || (usesDatabase ? isLastNode() || waitsInVain() : remainsVoter())
                 || isIsolated
                 || deadlineNanos - context.nanos() <= 0) {
             done = true;
@@ -175,29 +175,22 @@ public final class GracefulLeave implements MachinePart {
     }
 
     /**
-     * Returns true if the database is unreachable and at most one other node is online. This node then need not wait to
-     * be removed from the voters, because the removal would not help the other voter. While the database is
-     * unreachable, the other voter cannot continue alone in any case. Once the database is back, the other voter can
-     * continue without a membership change.
+     * Returns true if this node cannot reach the database, and waiting for its removal from the voters would not help.
+     * A leader cannot commit that removal, and only keeps a voter with the database from taking over. The last other
+     * voter needs no removal, because it can continue with the database.
      */
-    private boolean isPairWithoutDatabase() {
+    private boolean waitsInVain() {
         return !context.discovery().isReached()
-                && context.liveness().in(NodeState.ONLINE).size() < 2;
+                && (context.isLeader()
+                        || context.liveness().in(NodeState.ONLINE).size() < 2);
     }
 
-    /** Warns if the remaining nodes cannot decide anything without this one, or if the database may lack writes. */
+    /** Warns if the remaining nodes cannot decide anything without this one. */
     private void warn() {
         Set<NodeId> voters = context.raft().membership().voters();
         Set<NodeId> online = context.liveness().in(NodeState.ONLINE);
         long left = voters.stream().filter(online::contains).count();
-        if (context.raft().membership().usesDatabase()
-                && !context.raft().membership().isOpen()
-                && !context.discovery().isReached()) {
-            context.emit(
-                    new Effect.LogLine(
-                            Severity.WARNING,
-                            "this node is stopping while the database is unreachable; writes made during the outage are lost if all voters exit without keeping their data directories"));
-        }
+
         if (context.raft().membership().usesDatabase()
                 || (voters.size() == 2 && context.member().tieBreaker().isReached())) {
             return; // No quorum warning is needed, because another node can continue alone.

@@ -93,8 +93,8 @@ final class VoterSelection {
      *
      * <ul>
      *   <li>All working nodes vote, up to the maximum.
-     *   <li>A silent voter is removed quickly. If the database fails, the cluster needs all voters to continue, so a
-     *       silent voter would block it.
+     *   <li>A silent voter is removed quickly. If the database fails, running work continues only while all voters
+     *       respond.
      *   <li>A leader that is stopping makes the database alone the quorum, because its successors may be stopping, too.
      * </ul>
      */

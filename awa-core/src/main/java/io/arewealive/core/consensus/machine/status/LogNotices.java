@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.machine.context.Quorum;
+import io.arewealive.core.problems.AlertPolicy;
 import io.arewealive.event.EventType;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Severity;
@@ -21,6 +22,7 @@ public final class LogNotices {
     private final Quorum quorum;
     private boolean isQuorumReported;
     private boolean isAlertPending;
+    private AlertPolicy.Hold hold = AlertPolicy.Hold.SHORT;
     private long delayAtQuorumNanos;
     private long lastQuorumNanos;
     private Optional<NodeId> reportedLeader = Optional.empty();
@@ -62,6 +64,7 @@ public final class LogNotices {
             lastQuorumNanos = context.nanos();
             delayAtQuorumNanos = context.clock().totalDelayNanos();
             isAlertPending = false;
+            hold = AlertPolicy.Hold.SHORT;
             if (!isQuorumReported) {
                 reportQuorum(true, Severity.INFO);
             }
@@ -73,6 +76,9 @@ public final class LogNotices {
             reportQuorum(false, Severity.INFO);
             isAlertPending = true;
         }
+        if (context.raft().membership().usesDatabase() && !context.discovery().isReached()) {
+            hold = AlertPolicy.Hold.DATABASE_RESTART;
+        }
         boolean quiet = context.state()
                 .failureDecisions()
                 .maintenances()
@@ -80,7 +86,9 @@ public final class LogNotices {
                 .isPresent();
         if (isAlertPending
                 && !quiet
-                && missed >= context.state().replicatedSettings().notifyHold().toNanos()) {
+                && missed
+                        >= hold.with(context.state().replicatedSettings().notifyHold())
+                                .toNanos()) {
             reportQuorum(false, Severity.CRITICAL);
             isAlertPending = false;
         }

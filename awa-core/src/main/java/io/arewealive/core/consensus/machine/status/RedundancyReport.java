@@ -51,19 +51,11 @@ final class RedundancyReport {
     }
 
     /**
-     * Returns why the latest writes are not stored in the database, although this node is configured to store them
-     * there.
+     * Returns why the database is not in the quorum, although this node is configured to include it.
      */
     Optional<Problem> databaseProblem() {
         if (context.raft().membership().usesDatabase()) {
-            return context.raft().database().isLate() && context.discovery().isReached()
-                    ? Optional.of(new Problem(
-                            ProblemCode.DATABASE_BEHIND,
-                            Severity.WARNING,
-                            "discovery",
-                            "the database is lagging behind the log, so only the instances have the latest writes",
-                            "if this persists, check the load of the database and of its connection pool"))
-                    : Optional.empty();
+            return Optional.empty();
         }
         return QuorumChoice.objector(context)
                 .filter(node -> context.peers().factsOf(node).isPresent())

@@ -54,7 +54,9 @@ public final class WriteStallDetector {
     public boolean tick() {
         RaftView raft = context.raft();
         boolean hasCommitted = raft.commit() != commit;
-        boolean isPending = raft.lastIndex() > raft.commit();
+        // A leader whose database is late counts as waiting even if its log is idle, because the next write would wait.
+        boolean isPending = raft.lastIndex() > raft.commit()
+                || (raft.membership().usesDatabase() && raft.database().isLate());
         long now = context.clock().activeNanos();
         if (hasCommitted || !isPending) {
             waitedNanos = 0;

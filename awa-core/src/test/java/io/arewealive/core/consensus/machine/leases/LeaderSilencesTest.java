@@ -83,7 +83,7 @@ class LeaderSilencesTest {
                 true,
                 Map.of(),
                 Map.of(),
-                new RaftView.Database(false, false, false, false, List.of(), Optional.empty()));
+                new RaftView.Database(false, false, false, 0, false, List.of(), Optional.empty()));
         return new MachineContext(
                 cluster.setup(cluster.start(1, true)),
                 new ClusterState(LocalCluster.CLUSTER),

@@ -13,6 +13,7 @@ import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.LeaseMessage;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import java.util.List;
@@ -104,7 +105,8 @@ class LeaseKeepAlivesTest {
         var renewal = new Command.Write(new KvWrite.Renew(lease));
 
         assertFalse(node.keepAlives.handles(new Input.Submit(1, CommandId.madeAt(0), "operator", renewal, 1)));
-        assertFalse(node.expiry.restart(List.of(lease, node.grant("key"))));
+        node.keepAlives.received(node.context.self(), new LeaseMessage.KeepAlive(1, List.of(lease, node.grant("key"))));
+        assertEquals(List.of(), node.raftInputs(RaftInput.Read.class));
     }
 
     private long keepAlive() {

@@ -123,6 +123,6 @@ final class LeaseNode {
                 role != RaftRole.CANDIDATE,
                 Map.of(),
                 Map.of(),
-                new RaftView.Database(false, false, needsDatabase, false, List.of(), silence));
+                new RaftView.Database(false, false, needsDatabase, 0, false, List.of(), silence));
     }
 }
