@@ -3,6 +3,7 @@ package io.arewealive.core.node;
 import static io.arewealive.core.node.ApplicationFixture.awaitProblem;
 import static io.arewealive.core.node.ApplicationFixture.instance;
 import static io.arewealive.core.node.ApplicationFixture.write;
+import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -12,9 +13,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.kv.KeyValue;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -24,6 +28,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +64,16 @@ class PoolContractIT {
     @BeforeEach
     void dropTable() throws SQLException {
         fixture.execute("DROP TABLE IF EXISTS awa_discovery");
+    }
+
+    @AfterEach
+    void makeServerWritable() throws SQLException {
+        fixture.execute(
+                "SET default_transaction_read_only = off",
+                "ALTER SYSTEM RESET default_transaction_read_only",
+                "SELECT pg_reload_conf()",
+                "CHECKPOINT",
+                "ALTER ROLE awa RESET default_transaction_read_only");
     }
 
     @Test
@@ -107,6 +122,46 @@ class PoolContractIT {
         assertRecoveryWithoutHarm();
     }
 
+    @Test
+    void writesResumeAfterFailoverLeavesThePooledSessionsReadOnly() throws Exception {
+        start(KNOWN);
+
+        demoteOpenSessions();
+
+        assertRecoveryWithoutHarm();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HIKARI", "TOMCAT_11", "DBCP2"})
+    void readOnlySessionsAreEvictedThroughAWrapper(Pool pool) throws Exception {
+        DataSource source = open(pool, "wrapped");
+        Awa awa = fixture.start(instance("a")
+                .database(wrap(DataSource.class, source, source.getClass().getClassLoader()))
+                .set("awa.datasource.own-connection", "false"));
+        write(awa, "before");
+
+        demoteOpenSessions();
+
+        write(awa, "after");
+        assertEquals(0, failedQueries(source));
+    }
+
+    @Test
+    void readOnlyPeriodBreaksNoQueryOfTheApplication() throws Exception {
+        start(EnumSet.allOf(Pool.class));
+
+        makeServerReadOnly();
+        for (Twins each : applications) {
+            KeyValue store = each.awa().keyValue();
+            awaiting().until(() -> !store.setText("key", "refused").isDone());
+        }
+
+        assertAll(applications.stream()
+                .map(each -> () -> assertEquals(0, failedQueries(each.shared()), each.pool()::toString)));
+        makeServerWritable();
+        assertRecoveryWithoutHarm();
+    }
+
     @ParameterizedTest
     @EnumSource(names = "UNKNOWN", mode = EnumSource.Mode.EXCLUDE)
     void brokenConnectionsCostNoSlotOfThePool(Pool pool) throws Exception {
@@ -123,6 +178,30 @@ class PoolContractIT {
         }
 
         assertEquals(0, failedQueries(source));
+    }
+
+    /** Leaves new sessions writable, because only they read the setting of the role. */
+    private void demoteOpenSessions() throws SQLException {
+        fixture.execute("ALTER ROLE awa SET default_transaction_read_only = off");
+        makeServerReadOnly();
+    }
+
+    /** The checkpoint makes sure that the server has read the setting. */
+    private void makeServerReadOnly() throws SQLException {
+        fixture.execute("ALTER SYSTEM SET default_transaction_read_only = on", "SELECT pg_reload_conf()", "CHECKPOINT");
+    }
+
+    /** Hides the classes of a pool and of its connections, as a tracing library does. */
+    private static <T> T wrap(Class<T> type, T target, ClassLoader loader) {
+        return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] {type}, (self, method, arguments) -> {
+            try {
+                Object result = method.invoke(target, arguments);
+                boolean isLent = method.getName().equals("getConnection");
+                return isLent ? wrap(Connection.class, (Connection) result, loader) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }));
     }
 
     private void start(Set<Pool> pools) throws Exception {
