@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * same fault at once.
  */
 @EnabledOnOs(OS.LINUX)
+@Timeout(300)
 class PoolContractIT {
     @RegisterExtension
     static final StartedDatabase<Postgres> DATABASE = new StartedDatabase<>(Postgres::start);

@@ -32,6 +32,7 @@ public final class LimitedConnection implements AutoCloseable {
     private final Connection connection;
     private final OptionalInt networkTimeout;
     private boolean restoresAutoCommit;
+    private boolean evictsOnClose;
 
     /**
      * The application's query timeout, which {@link #close} restores. H2 applies a query timeout to the whole
@@ -92,6 +93,11 @@ public final class LimitedConnection implements AutoCloseable {
     /** Makes all further statements fail, because the caller has stopped waiting for the result. Thread-safe. */
     public void abandon() {
         isAbandoned = true;
+    }
+
+    /** Makes {@link #close} evict the connection from its pool, although the connection still responds. */
+    public void evictOnClose() {
+        evictsOnClose = true;
     }
 
     public DatabaseProduct product() throws SQLException {
@@ -219,7 +225,7 @@ public final class LimitedConnection implements AutoCloseable {
 
     /**
      * Rolls back uncommitted work, restores the original settings, and closes the connection. If the rollback or the
-     * restore fails, the connection is evicted from its pool.
+     * restore fails, or after {@link #evictOnClose}, the connection is evicted from its pool.
      */
     @Override
     public void close() {
@@ -235,8 +241,11 @@ public final class LimitedConnection implements AutoCloseable {
                 connection.setNetworkTimeout(Runnable::run, networkTimeout.getAsInt());
             }
         } catch (SQLException | RuntimeException e) {
-            PoolEviction.evict(connection);
+            evictsOnClose = true;
         } finally {
+            if (evictsOnClose) {
+                PoolEviction.evict(connection);
+            }
             discard();
         }
     }

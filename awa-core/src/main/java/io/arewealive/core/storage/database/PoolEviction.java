@@ -11,9 +11,11 @@ import java.util.Optional;
  */
 public final class PoolEviction {
 
+    private static final String OF_C3P0 = "com.mchange.v2.c3p0.";
+
     /** The packages of the pools that are known to discard an aborted connection. */
-    private static final List<String> DISCARD_ABORTED = List.of(
-            "com.zaxxer.hikari.", "org.apache.commons.dbcp2.", "org.apache.tomcat.dbcp.", "com.mchange.v2.c3p0.");
+    private static final List<String> DISCARD_ABORTED =
+            List.of("com.zaxxer.hikari.", "org.apache.commons.dbcp2.", "org.apache.tomcat.dbcp.", OF_C3P0);
 
     // The connection classes of Agroal and of Tomcat's JDBC pool. These pools would hand out an aborted connection
     // again, so AWA calls their own eviction methods. The calls use reflection, because the pools are not dependencies
@@ -21,13 +23,17 @@ public final class PoolEviction {
     private static final String OF_AGROAL = "io.agroal.pool.wrapper.ConnectionWrapper";
     private static final String OF_TOMCAT = "org.apache.tomcat.jdbc.pool.PooledConnection";
 
+    /** The class that identifies a DBCP2 connection behind a wrapper. */
+    private static final String OF_DBCP = "org.apache.commons.dbcp2.DelegatingConnection";
+
     private PoolEviction() {}
 
     /** Returns whether {@link #evict} is known to work for a connection. */
     public static boolean isSupported(Connection connection) {
         return DISCARD_ABORTED.stream().anyMatch(connection.getClass().getName()::startsWith)
                 || isOfAgroal(connection)
-                || inTomcat(connection).isPresent();
+                || unwrap(connection, OF_TOMCAT).isPresent()
+                || unwrap(connection, OF_DBCP).isPresent();
     }
 
     /** Makes the pool discard the connection when the connection is closed. */
@@ -38,11 +44,14 @@ public final class PoolEviction {
                 handler.getClass().getMethod("setFlushOnly").invoke(handler);
                 return; // Do not abort: before version 3.2, Agroal permanently loses the slot of an aborted connection.
             }
-            Optional<Object> pooled = inTomcat(connection);
+            Optional<Object> pooled = unwrap(connection, OF_TOMCAT);
             if (pooled.isPresent()) {
                 pooled.get().getClass().getMethod("setDiscarded", boolean.class).invoke(pooled.get(), true);
             }
-            connection.abort(Runnable::run);
+            // Abort the driver's connection behind c3p0's proxy, because c3p0 permanently loses the slot of an aborted
+            // proxy.
+            boolean isOfC3p0 = connection.getClass().getName().startsWith(OF_C3P0);
+            (isOfC3p0 ? connection.unwrap(Connection.class) : connection).abort(Runnable::run);
             // Provoke a failure, because some pools notice a dead connection only when a call fails.
             connection.createStatement().close();
         } catch (SQLException | ReflectiveOperationException | RuntimeException | AbstractMethodError e) {
@@ -55,10 +64,10 @@ public final class PoolEviction {
         return connection.getClass().getName().equals(OF_AGROAL);
     }
 
-    private static Optional<Object> inTomcat(Connection connection) {
+    private static Optional<Object> unwrap(Connection connection, String className) {
         for (Class<?> known : List.of(connection.getClass(), PoolEviction.class)) {
             try {
-                Class<?> type = Class.forName(OF_TOMCAT, false, known.getClassLoader());
+                Class<?> type = Class.forName(className, false, known.getClassLoader());
                 return Optional.<Object>ofNullable(connection.unwrap(type)).filter(type::isInstance);
             } catch (ClassNotFoundException | LinkageError e) {
                 // try the next class loader

@@ -232,10 +232,12 @@ public final class HostConnections implements Connections, AutoCloseable {
     }
 
     private Taken borrowed(Connection connection) {
-        boolean mayBreak = derived.isPresent() || PoolEviction.isSupported(connection);
-        return new Taken(
-                new LimitedConnection(connection, mayBreak ? LoginLimits.RESPONSE_TIMEOUT : TIMEOUT_WITHOUT_EVICTION),
-                Optional.empty());
+        Duration timeout = canEvict(connection) ? LoginLimits.RESPONSE_TIMEOUT : TIMEOUT_WITHOUT_EVICTION;
+        return new Taken(new LimitedConnection(connection, timeout), Optional.empty());
+    }
+
+    private boolean canEvict(Connection connection) {
+        return derived.isPresent() || PoolEviction.isSupported(connection);
     }
 
     private <T> T useBorrowed(LimitedConnection borrowed, Work<T> work) throws SQLException {
@@ -247,7 +249,16 @@ public final class HostConnections implements Connections, AutoCloseable {
             // Look up the pool again, because the first request may have started it.
             derive().ifPresent(started -> learnSession(borrowed, started));
         }
-        return work.with(borrowed);
+        try {
+            return work.with(borrowed);
+        } catch (SQLException e) {
+            // After a failover, a connection to the demoted server still passes the pool's validation. An unknown pool
+            // keeps the connection, because that pool might hand it to the application even after it was aborted.
+            if (ReadOnlyErrors.isReadOnly(e) && canEvict(borrowed.jdbc())) {
+                borrowed.evictOnClose();
+            }
+            throw e;
+        }
     }
 
     private Optional<SQLException> ownFailure() {

@@ -73,7 +73,9 @@ final class DatabaseTieBreaker implements TieBreaker {
                 insert.setLong(2, TieBreaker.newMark());
                 insert.executeUpdate();
             } catch (SQLException e) {
-                connection.endTransaction(false); // the other node may have inserted the row
+                connection.endTransaction(false);
+                // The other node may have inserted the row.
+                return find(connection, clusterId).orElseThrow(() -> e);
             }
             connection.endTransaction(true);
             found = find(connection, clusterId);
