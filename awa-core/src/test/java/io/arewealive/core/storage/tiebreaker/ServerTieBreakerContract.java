@@ -1,12 +1,15 @@
 package io.arewealive.core.storage.tiebreaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.storage.database.UnsafeTableException;
+import io.arewealive.core.storage.pool.Connections;
 import io.arewealive.testkit.DatabaseServer;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,8 +20,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.AdditionalAnswers;
+import org.mockito.Mockito;
 
 /** Tests of the tie-breaker in a database server. */
 abstract class ServerTieBreakerContract extends TieBreakerContract {
@@ -73,6 +79,31 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
             statement.execute(
                     "INSERT INTO awa_witness VALUES ('" + cluster + "', 2, 0, '-'), ('" + cluster + "', 3, 0, '-')");
             assertThrows(UnsafeTableException.class, () -> tieBreaker.read(cluster));
+        }
+    }
+
+    /** A host that is lost inside a transaction would keep the row locked, so that the other node could not take over. */
+    @Test
+    void writeDependsOnNoCommitIfThePoolDisablesAutoCommit() throws Exception {
+        UUID cluster = new UUID(7, 7);
+        try (TieBreaker other = open();
+                Connection real = DriverManager.getConnection(server().url(), "awa", "")) {
+            other.read(cluster);
+            real.setAutoCommit(false);
+            Connection lent = Mockito.mock(Connection.class, AdditionalAnswers.delegatesTo(real));
+            Mockito.doNothing().when(lent).commit();
+            Mockito.doNothing().when(lent).close();
+            DataSource pool = Mockito.mock(DataSource.class);
+            Mockito.when(pool.getConnection()).thenReturn(lent);
+
+            try (TieBreaker tieBreaker = TieBreakers.in(Connections.borrowedFrom(pool))) {
+                assertTrue(tieBreaker.write(cluster, record(1, Optional.empty())));
+            }
+
+            assertEquals(
+                    Optional.of(record(1, Optional.empty())),
+                    other.read(cluster).record());
+            assertFalse(real.getAutoCommit());
         }
     }
 
