@@ -31,6 +31,7 @@ public final class LimitedConnection implements AutoCloseable {
 
     private final Connection connection;
     private final OptionalInt networkTimeout;
+    private final WaitTimeout waitTimeout;
     private boolean restoresAutoCommit;
     private boolean evictsOnClose;
 
@@ -55,6 +56,7 @@ public final class LimitedConnection implements AutoCloseable {
     public LimitedConnection(Connection connection, Duration responseTimeout) {
         this.connection = connection;
         this.networkTimeout = limitResponseTime(connection, Math.toIntExact(responseTimeout.toMillis()));
+        this.waitTimeout = new WaitTimeout(connection);
     }
 
     /**
@@ -186,19 +188,24 @@ public final class LimitedConnection implements AutoCloseable {
     }
 
     /**
-     * Sets an idle timeout for the current transaction on PostgreSQL, so that the server aborts the transaction and
-     * releases its locks if this host fails in the middle of it.
+     * Sets an idle timeout for the current transaction on PostgreSQL, MySQL and MariaDB, so that the server aborts the
+     * transaction and releases its locks if this host fails in the middle of it.
      */
     public void limitTransaction() throws SQLException {
-        if (!connection.getAutoCommit() && isPostgres()) {
+        if (connection.getAutoCommit()) {
+            return;
+        }
+        if (isPostgres()) {
             try (PreparedStatement limit = prepare(
                     "SET LOCAL idle_in_transaction_session_timeout = " + LoginLimits.RESPONSE_TIMEOUT.toMillis())) {
                 limit.execute();
             }
+        } else if (SqlDialect.of(jdbc()) == SqlDialect.MYSQL) {
+            waitTimeout.shorten(LoginLimits.RESPONSE_TIMEOUT);
         }
     }
 
-    /** Commits or rolls back the transaction. Does nothing in auto-commit mode. */
+    /** Commits or rolls back the transaction, if there is one, and removes its idle timeout. */
     public void endTransaction(boolean commit) throws SQLException {
         if (!connection.getAutoCommit()) {
             if (commit) {
@@ -209,6 +216,7 @@ public final class LimitedConnection implements AutoCloseable {
                 jdbc().rollback();
             }
         }
+        waitTimeout.restore();
     }
 
     /**

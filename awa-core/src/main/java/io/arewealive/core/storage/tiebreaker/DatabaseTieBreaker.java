@@ -56,9 +56,13 @@ final class DatabaseTieBreaker implements TieBreaker {
         }
     }
 
+    /** Runs a task in auto-commit mode, so that it leaves no lock behind if this host fails. */
     private <T> T use(Connections.Work<T> work) throws SQLException {
         try {
-            return connections.use(work);
+            return connections.use(connection -> {
+                connection.setAutoCommit(true);
+                return work.with(connection);
+            });
         } catch (SQLException e) {
             throw TableQuery.explained(e);
         }
@@ -73,11 +77,9 @@ final class DatabaseTieBreaker implements TieBreaker {
                 insert.setLong(2, TieBreaker.newMark());
                 insert.executeUpdate();
             } catch (SQLException e) {
-                connection.endTransaction(false);
                 // The other node may have inserted the row.
                 return find(connection, clusterId).orElseThrow(() -> e);
             }
-            connection.endTransaction(true);
             found = find(connection, clusterId);
         }
         return found.orElseThrow(() -> new SQLException("no row could be inserted into the table awa_witness"));
@@ -101,7 +103,6 @@ final class DatabaseTieBreaker implements TieBreaker {
                             "keep only one row, with the highest record_number; then "
                                     + KEY.repair(connection.product(), ""));
                 }
-                connection.endTransaction(true); // End the transaction, or the next read would see the same data again.
                 return found;
             }
         }
@@ -122,9 +123,7 @@ final class DatabaseTieBreaker implements TieBreaker {
                 update.setString(2, next.text());
                 update.setString(3, clusterId.toString());
                 update.setLong(4, next.number() - 1);
-                boolean isDone = connection.changesRow(update);
-                connection.endTransaction(true);
-                return isDone;
+                return connection.changesRow(update);
             }
         });
     }
