@@ -17,6 +17,7 @@ import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -96,15 +97,30 @@ class DatabaseRestoreIT {
     }
 
     @Test
-    void namesTheRecipeWhenTheTableVanishes() throws Exception {
+    void droppedTableIsLeftToTheRestoreByDefault() throws Exception {
         Awa awa = startAndDump();
 
         application.execute(DROP_SCHEMA);
+        application.awaitWarning("the table awa_discovery has disappeared");
+        awaiting()
+                .during(Duration.ofSeconds(2))
+                .until(() -> application.count("pg_tables WHERE tablename = 'awa_discovery'") == 0);
+        server.client("pg_restore", "-1", dump);
 
-        application.awaitWarning("pg_restore --clean --if-exists -1, or set awa.discovery.create-table=false");
-        write(awa, LATER);
-        server.client("pg_restore", "--clean", "--if-exists", "-1", dump);
         assertEquals(1000, application.count("orders"));
+        assertSuccessorHasTheData(application, List.of(awa));
+    }
+
+    @Test
+    @Tag("long")
+    void droppedTableIsCreatedAgainIfNobodyRestoresIt() throws Exception {
+        Awa awa = startAndDump();
+
+        application.execute("DROP TABLE awa_discovery");
+
+        awaiting()
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> application.count("pg_tables WHERE tablename = 'awa_discovery'") == 1);
         assertSuccessorHasTheData(application, List.of(awa));
     }
 

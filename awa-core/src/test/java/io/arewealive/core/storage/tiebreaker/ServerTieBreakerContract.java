@@ -67,6 +67,21 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
     }
 
     @Test
+    void onlyANewProcessCreatesADroppedTableAtOnce() throws Exception {
+        UUID cluster = new UUID(7, 7);
+        try (TieBreaker running = open();
+                TieBreaker started = open()) {
+            running.read(cluster);
+
+            dropTable();
+
+            assertThrows(SQLException.class, () -> running.read(cluster));
+            TieBreaker.Reading created = started.read(cluster);
+            assertEquals(created, running.read(cluster));
+        }
+    }
+
+    @Test
     void neitherInsertsWithoutKeyNorChoosesAmongDuplicates() throws Exception {
         UUID cluster = new UUID(7, 7);
         try (TieBreaker tieBreaker = open();
