@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -34,6 +35,7 @@ final class Storage implements AutoCloseable {
     private final AwaConfig config;
     private final AwaProvider.Plan plan;
     private final InstantSource wallClock;
+    private final LongSupplier nanos;
     private final List<HostConnections> connections;
     private final Optional<HostConnections> tieBreakerConnections;
     private final Optional<DiscoveryTable> discoveryTable;
@@ -54,6 +56,7 @@ final class Storage implements AutoCloseable {
         this.config = config;
         this.plan = plan;
         this.wallClock = wallClock;
+        this.nanos = threads::nowNanos;
         boolean allowsOwn = config.setting(HostConnections.SETTING).equals(Optional.of("true"));
         BiFunction<DataSource, String, HostConnections> connect = (source, subject) -> new HostConnections(
                 threads,
@@ -72,13 +75,14 @@ final class Storage implements AutoCloseable {
         connections = Stream.concat(discoveryConnections.stream(), tieBreakerConnections.stream())
                 .distinct()
                 .toList();
-        sameName = new SameNameClusters(config.identity().cluster(), threads::nowNanos);
+        sameName = new SameNameClusters(config.identity().cluster(), nanos);
         discoveryTable = discoveryConnections.map(database -> new DiscoveryTable(
                 database,
                 config.identity().cluster(),
                 settings.createsTable(),
                 settings.schema(),
-                Optional.of(sameName)));
+                Optional.of(sameName),
+                nanos));
     }
 
     /** Returns the table through which the nodes find each other, if they use one. */
@@ -115,9 +119,12 @@ final class Storage implements AutoCloseable {
                 return TieBreakers.in(Path.of(place.substring("file:".length())).toAbsolutePath());
             }
             return place.equals("datasource")
-                    ? TieBreakers.in(tieBreakerConnections.orElseThrow())
+                    ? TieBreakers.in(tieBreakerConnections.orElseThrow(), nanos)
                     : TieBreakers.in(
-                            place, config.setting("awa.tie-breaker.user"), config.setting("awa.tie-breaker.password"));
+                            place,
+                            config.setting("awa.tie-breaker.user"),
+                            config.setting("awa.tie-breaker.password"),
+                            nanos);
         });
     }
 

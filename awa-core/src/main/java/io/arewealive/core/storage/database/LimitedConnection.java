@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class LimitedConnection implements AutoCloseable {
     private static final int QUERY_TIMEOUT_SECONDS = 2;
     private static final String QUERY_CANCELED = "57014";
+    private static final Pattern IN_PROCESS_URL =
+            Pattern.compile("jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:)");
 
     /**
      * A suffix for PostgreSQL writes that enables warnings and synchronous commit, in case the session has turned them
@@ -104,6 +107,12 @@ public final class LimitedConnection implements AutoCloseable {
 
     public DatabaseProduct product() throws SQLException {
         return DatabaseProduct.of(connection);
+    }
+
+    /** Returns true if the database is embedded, which means that it runs inside this process. */
+    public boolean isInProcess() throws SQLException {
+        String url = String.valueOf(connection.getMetaData().getURL());
+        return IN_PROCESS_URL.matcher(url).lookingAt();
     }
 
     /** Returns true if the database still responds on this connection. */

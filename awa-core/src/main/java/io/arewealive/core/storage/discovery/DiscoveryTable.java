@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.consensus.raft.LogWrite;
 import io.arewealive.core.storage.database.DatabaseProduct;
 import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.core.storage.database.RestoreWait;
 import io.arewealive.core.storage.database.SchemaName;
 import io.arewealive.core.storage.database.TableQuery;
 import io.arewealive.core.storage.pool.Connections;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -53,43 +55,42 @@ public final class DiscoveryTable {
     private final boolean createsTable;
     private final ConfiguredSchema schema;
     private final Uniqueness uniqueness;
+    private final RestoreWait restoreWait;
     private final Optional<SameNameClusters> others;
     private final AtomicBoolean wasPresent = new AtomicBoolean();
     private final TableLocation location = new TableLocation();
 
-    /** Creates an instance that borrows a connection for each call. */
-    public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
-        this(Connections.borrowedFrom(database), cluster, createsTable);
-    }
-
     /**
-     * Creates an instance that uses the default schema.
-     *
-     * @param createsTable whether to create the table if it is missing
+     * Creates an instance that uses the default schema and borrows a connection for each call. The instance has no
+     * clock, so it waits indefinitely for the restore of a table that it has seen.
      */
-    public DiscoveryTable(Connections database, String cluster, boolean createsTable) {
-        this(database, cluster, createsTable, Optional.empty(), Optional.empty());
+    public DiscoveryTable(DataSource database, String cluster, boolean createsTable) {
+        this(Connections.borrowedFrom(database), cluster, createsTable, Optional.empty(), Optional.empty(), () -> 0);
     }
 
     /**
      * Creates an instance.
      *
+     * @param createsTable whether to create the table if it is missing
      * @param schema the schema of the table; empty for the default schema of the connections
      * @param others the detector of other clusters with the same name. Each call that submits changes also updates the
      *     detector, using the same connection
+     * @param nanos a monotonic clock
      */
     public DiscoveryTable(
             Connections database,
             String cluster,
             boolean createsTable,
             Optional<String> schema,
-            Optional<SameNameClusters> others) {
+            Optional<SameNameClusters> others,
+            LongSupplier nanos) {
         this.others = others;
         this.createsTable = createsTable;
         this.database = database;
         this.cluster = cluster;
         this.schema = new ConfiguredSchema(schema, cluster);
         this.uniqueness = new Uniqueness(cluster, this.schema);
+        this.restoreWait = new RestoreWait(nanos);
     }
 
     /** Returns all rows. */
@@ -214,7 +215,7 @@ public final class DiscoveryTable {
         DiscoverySql sql = dialect(connection);
         TableQuery<List<DiscoveryRow>> query = () -> selectOrReportLoss(connection);
         try {
-            return createsTable ? query.runOrCreate(connection.jdbc(), sql.createTable()) : query.run();
+            return createsTable ? restoreWait.runOrCreate(connection, query, sql.createTable()) : query.run();
         } catch (SQLException e) {
             if (!TableQuery.mayBeMissing(e) && Stream.of(e.getSuppressed()).noneMatch(SQLException.class::isInstance)) {
                 throw e;
@@ -297,12 +298,19 @@ public final class DiscoveryTable {
                 LOG.warn(
                         "cluster={} the table awa_discovery has disappeared or is no longer readable; {} (see database-backup.md)",
                         cluster,
-                        createsTable
-                                ? "AWA creates it again, which makes a restore fail: restore with pg_restore --clean --if-exists -1, or set awa.discovery.create-table=false beforehand"
-                                : "AWA waits until the table is restored, because awa.discovery.create-table=false");
+                        describeReactionToLoss());
             }
             throw e;
         }
+    }
+
+    private String describeReactionToLoss() {
+        if (!createsTable) {
+            return "AWA waits until the table is restored, because awa.discovery.create-table=false";
+        }
+        return location.isInProcess()
+                ? "AWA creates it again"
+                : "AWA creates it again unless it is restored within " + RestoreWait.DURATION.toSeconds() + " s";
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 
 /**
  * Remembers where the discovery table was found, so that the table is not created a second time. On a connection that
@@ -20,8 +19,6 @@ import java.util.regex.Pattern;
  */
 final class TableLocation {
     private static final AsyncLogger LOG = AsyncLogger.named("io.arewealive");
-    private static final Pattern IN_PROCESS_URL =
-            Pattern.compile("jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:)");
 
     private static final String TABLES_IN_POSTGRESQL =
             "SELECT oid, relnamespace::regnamespace::text FROM pg_class WHERE relname = 'awa_discovery' AND pg_table_is_visible(oid) = ? LIMIT 1000";
@@ -42,9 +39,7 @@ final class TableLocation {
     }
 
     void found(LimitedConnection connection) throws SQLException {
-        isInProcess = IN_PROCESS_URL
-                .matcher(String.valueOf(connection.jdbc().getMetaData().getURL()))
-                .lookingAt();
+        isInProcess = connection.isInProcess();
         known = connection.product() == DatabaseProduct.POSTGRESQL
                 ? schemas(connection, true).keySet().stream().findAny()
                 : Optional.ofNullable(connection.jdbc().getCatalog());

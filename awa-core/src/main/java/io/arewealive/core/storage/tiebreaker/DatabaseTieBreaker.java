@@ -2,6 +2,7 @@ package io.arewealive.core.storage.tiebreaker;
 
 import io.arewealive.core.consensus.step.TieBreakerRecord;
 import io.arewealive.core.storage.database.LimitedConnection;
+import io.arewealive.core.storage.database.RestoreWait;
 import io.arewealive.core.storage.database.TableName;
 import io.arewealive.core.storage.database.TableQuery;
 import io.arewealive.core.storage.database.UniqueKey;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 
 /**
  * A tie-breaker in a row of the table {@code awa_witness} of any SQL database. The table is created if it is missing.
@@ -36,9 +38,11 @@ final class DatabaseTieBreaker implements TieBreaker {
             "UPDATE awa_witness SET record_number = ?, content = ? WHERE cluster_id = ? AND record_number = ?";
 
     private final Connections connections;
+    private final RestoreWait restoreWait;
 
-    DatabaseTieBreaker(Connections connections) {
+    DatabaseTieBreaker(Connections connections, LongSupplier nanos) {
         this.connections = connections;
+        this.restoreWait = new RestoreWait(nanos);
     }
 
     @Override
@@ -85,9 +89,8 @@ final class DatabaseTieBreaker implements TieBreaker {
         return found.orElseThrow(() -> new SQLException("no row could be inserted into the table awa_witness"));
     }
 
-    private static Optional<Reading> find(LimitedConnection connection, UUID clusterId) throws SQLException {
-        TableQuery<Optional<Reading>> query = () -> select(connection, clusterId);
-        return query.runOrCreate(connection.jdbc(), CREATE_TABLE);
+    private Optional<Reading> find(LimitedConnection connection, UUID clusterId) throws SQLException {
+        return restoreWait.runOrCreate(connection, () -> select(connection, clusterId), CREATE_TABLE);
     }
 
     private static Optional<Reading> select(LimitedConnection connection, UUID clusterId) throws SQLException {

@@ -9,6 +9,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.LongSupplier;
 
 /** Creates tie-breakers. No connection is made before the first use. */
 public final class TieBreakers {
@@ -25,9 +26,13 @@ public final class TieBreakers {
         return new DiscoveryTieBreaker(table);
     }
 
-    /** Returns a tie-breaker in a database of the host application. */
-    public static TieBreaker in(Connections database) {
-        return new DatabaseTieBreaker(database);
+    /**
+     * Returns a tie-breaker in a database of the host application.
+     *
+     * @param nanos a monotonic clock
+     */
+    public static TieBreaker in(Connections database, LongSupplier nanos) {
+        return new DatabaseTieBreaker(database, nanos);
     }
 
     /**
@@ -35,12 +40,13 @@ public final class TieBreakers {
      * connection open.
      *
      * @param url the JDBC URL
+     * @param nanos a monotonic clock
      */
-    public static TieBreaker in(String url, Optional<String> user, Optional<String> password) {
+    public static TieBreaker in(String url, Optional<String> user, Optional<String> password, LongSupplier nanos) {
         Properties login = LoginLimits.of(url);
         user.ifPresent(it -> login.setProperty("user", it));
         password.ifPresent(it -> login.setProperty("password", it));
-        return new DatabaseTieBreaker(new KeptConnection(() -> connect(url, login)));
+        return new DatabaseTieBreaker(new KeptConnection(() -> connect(url, login)), nanos);
     }
 
     private static Connection connect(String url, Properties login) throws SQLException {

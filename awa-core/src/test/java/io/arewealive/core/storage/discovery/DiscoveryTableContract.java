@@ -93,7 +93,8 @@ abstract class DiscoveryTableContract {
                 cluster,
                 createsTable,
                 Optional.of(schema),
-                Optional.empty());
+                Optional.empty(),
+                System::nanoTime);
     }
 
     /** Creates a schema with a quoted name, as Flyway does, and returns that name. */
@@ -159,7 +160,8 @@ abstract class DiscoveryTableContract {
                 cluster + "-2",
                 true,
                 Optional.of("newer"),
-                Optional.empty());
+                Optional.empty(),
+                System::nanoTime);
         assertEquals(List.of(), otherTenant.list());
     }
 

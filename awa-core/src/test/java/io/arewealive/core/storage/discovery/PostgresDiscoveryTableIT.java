@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -164,6 +165,26 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
     }
 
     @Test
+    void waitsThirtySecondsEachTimeTheTableIsDropped() throws SQLException {
+        var nanos = new AtomicLong();
+        Connections connections = Connections.borrowedFrom(database("awa"));
+        var table = new DiscoveryTable(connections, "patient", true, Optional.empty(), Optional.empty(), nanos::get);
+        table.list();
+
+        for (int round = 0; round < 2; round++) {
+            execute("DROP TABLE awa_discovery");
+            nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
+            assertThrows(SQLException.class, table::list);
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(29));
+            String message = assertThrows(SQLException.class, table::list).getMessage();
+            assertTrue(message.contains("waits 30 s for a restore"), message);
+
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            assertEquals(List.of(), table.list());
+        }
+    }
+
+    @Test
     void createsTheTableWithRoomForUpdates() throws SQLException {
         execute("DROP TABLE IF EXISTS awa_discovery");
         new DiscoveryTable(database("awa"), "roomy", true).list();
@@ -204,7 +225,8 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
                 "shop",
                 false,
                 Optional.of("restricted"),
-                Optional.empty());
+                Optional.empty(),
+                System::nanoTime);
 
         String message = assertThrows(SQLException.class, table::list).getMessage();
 

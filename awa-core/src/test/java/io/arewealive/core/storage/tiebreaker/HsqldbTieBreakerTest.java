@@ -21,7 +21,7 @@ class HsqldbTieBreakerTest {
 
         @Override
         TieBreaker open() {
-            return TieBreakers.in(url, Optional.of("SA"), Optional.empty());
+            return TieBreakers.in(url, Optional.of("SA"), Optional.empty(), System::nanoTime);
         }
     }
 
@@ -43,7 +43,7 @@ class HsqldbTieBreakerTest {
             };
             source.setUrl(url);
             source.setUser("SA");
-            return TieBreakers.in(Connections.borrowedFrom(source));
+            return TieBreakers.in(Connections.borrowedFrom(source), System::nanoTime);
         }
     }
 
@@ -76,7 +76,7 @@ class HsqldbTieBreakerTest {
             };
             source.setUrl(url);
             source.setUser("SA");
-            return TieBreakers.in(Connections.borrowedFrom(source));
+            return TieBreakers.in(Connections.borrowedFrom(source), System::nanoTime);
         }
 
         private static <T> T translating(Class<T> type, T target) {

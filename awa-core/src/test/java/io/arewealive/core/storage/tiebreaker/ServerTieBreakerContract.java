@@ -31,6 +31,8 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
 
     static final UUID SILENT = new UUID(8, 8);
 
+    private long nanos;
+
     abstract DatabaseServer server();
 
     @BeforeEach
@@ -43,7 +45,7 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
 
     @Override
     TieBreaker open() {
-        return TieBreakers.in(server().url(), Optional.of("awa"), Optional.empty());
+        return TieBreakers.in(server().url(), Optional.of("awa"), Optional.empty(), () -> nanos);
     }
 
     @Test
@@ -82,6 +84,20 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
     }
 
     @Test
+    void createsADroppedTableAgainAfterThirtySeconds() throws Exception {
+        UUID cluster = new UUID(7, 7);
+        try (TieBreaker tieBreaker = open()) {
+            tieBreaker.read(cluster);
+            dropTable();
+            assertThrows(SQLException.class, () -> tieBreaker.read(cluster));
+
+            nanos += TimeUnit.SECONDS.toNanos(30);
+
+            assertEquals(Optional.empty(), tieBreaker.read(cluster).record());
+        }
+    }
+
+    @Test
     void neitherInsertsWithoutKeyNorChoosesAmongDuplicates() throws Exception {
         UUID cluster = new UUID(7, 7);
         try (TieBreaker tieBreaker = open();
@@ -111,7 +127,7 @@ abstract class ServerTieBreakerContract extends TieBreakerContract {
             DataSource pool = Mockito.mock(DataSource.class);
             Mockito.when(pool.getConnection()).thenReturn(lent);
 
-            try (TieBreaker tieBreaker = TieBreakers.in(Connections.borrowedFrom(pool))) {
+            try (TieBreaker tieBreaker = TieBreakers.in(Connections.borrowedFrom(pool), () -> nanos)) {
                 assertTrue(tieBreaker.write(cluster, record(1, Optional.empty())));
             }
 
