@@ -49,7 +49,7 @@ class BusyPoolIT {
 
     @BeforeEach
     void dropTable() throws SQLException {
-        application.execute("DROP TABLE IF EXISTS awa_discovery");
+        application.execute("DROP TABLE IF EXISTS awa_discovery", "DROP SCHEMA IF EXISTS shop CASCADE");
     }
 
     @ParameterizedTest
@@ -132,7 +132,6 @@ class BusyPoolIT {
     @Test
     void givesWayToThePoolOfAnotherInstanceAtTheLimit() throws SQLException {
         application.execute(
-                "DROP SCHEMA IF EXISTS shop CASCADE",
                 "DROP USER IF EXISTS shop",
                 "CREATE USER shop CONNECTION LIMIT 6",
                 "CREATE SCHEMA shop AUTHORIZATION shop");

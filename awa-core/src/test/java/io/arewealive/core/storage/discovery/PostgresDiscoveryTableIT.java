@@ -269,6 +269,31 @@ class PostgresDiscoveryTableIT extends DiscoveryTableContract {
         assertEquals(1, table.list().size());
     }
 
+    @Test
+    void findsTheClusterAmongTheTablesOfManyTenants() throws SQLException {
+        try {
+            for (int tenant = 1; tenant <= 8; tenant++) {
+                execute("CREATE SCHEMA t" + tenant, "SET search_path = t" + tenant, CREATE_TABLE);
+            }
+            execute("INSERT INTO t8.awa_discovery VALUES ('crowded', 'cluster', 1, '-')");
+            var table = new DiscoveryTable(database("awa"), "crowded", true);
+
+            String refusal = assertThrows(SQLException.class, table::list).getMessage();
+
+            assertTrue(refusal.contains("is registered in the schema t8"), refusal);
+        } finally {
+            execute("DROP SCHEMA IF EXISTS t1, t2, t3, t4, t5, t6, t7, t8 CASCADE");
+        }
+    }
+
+    @Test
+    void tenantThatCannotReadOtherSchemasKeepsTheClusterName() throws SQLException {
+        new DiscoveryTable(database("awa"), "isolated", true).findOrInsert("cluster", () -> "first");
+        execute("CREATE USER acme; CREATE SCHEMA AUTHORIZATION acme; ALTER USER acme SET search_path = acme");
+
+        assertEquals(List.of(), new DiscoveryTable(database("acme"), "isolated", true).list());
+    }
+
     private static String synchronousCommit(LimitedConnection connection) throws SQLException {
         try (var show = connection.prepare("SHOW synchronous_commit");
                 var result = show.executeQuery()) {

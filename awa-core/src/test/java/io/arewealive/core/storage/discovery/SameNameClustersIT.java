@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.consensus.discovery.DiscoveryRow;
-import io.arewealive.core.consensus.discovery.RowChange;
 import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.testkit.Postgres;
 import io.arewealive.testkit.StartedDatabase;
@@ -13,7 +11,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -47,10 +44,14 @@ class SameNameClustersIT {
         }
     }
 
+    /** Writes with plain SQL, because AWA would refuse to register the same name in a second schema. */
     private static void renew(String schema, String cluster) throws SQLException {
-        var table = new DiscoveryTable(database(schema), cluster, true);
-        long revision = table.find("node/1").map(DiscoveryRow::revision).orElse(RowChange.ABSENT);
-        table.change(List.of(RowChange.put(revision, new DiscoveryRow("node/1", revision + 1, "-"))));
+        try (Connection connection = database(schema).getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(DiscoveryTableContract.CREATE_TABLE);
+            statement.execute("INSERT INTO awa_discovery AS t VALUES ('" + cluster + "', 'node/1', 1, '-')"
+                    + " ON CONFLICT (cluster_name, entry_key) DO UPDATE SET revision = t.revision + 1");
+        }
     }
 
     private boolean isReportedAfterMinutes(int minutes) throws SQLException {
