@@ -85,7 +85,7 @@ class SameNameClusterIT {
 
         Awa waiting = application.start(instanceIn("green"));
 
-        Problem problem = awaitProblem(waiting, ProblemCode.DATABASE_UNAVAILABLE);
+        Problem problem = awaitProblem(waiting, ProblemCode.NOT_JOINED);
         assertTrue(problem.message().contains("would start a second cluster"), problem::message);
         assertEquals(0, application.count("green.awa_discovery"));
     }
