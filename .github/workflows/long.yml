@@ -63,7 +63,7 @@ jobs:
           git config --global --add safe.directory '*'
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the upgrade tests build earlier releases
+          fetch-depth: 0 # the upgrade tests build the previous release
           persist-credentials: false
       - uses: actions/cache@v4
         with:

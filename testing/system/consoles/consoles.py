@@ -16,7 +16,7 @@ from nagios import Nagios
 
 RECOVERY = "recovery"
 TEMPLATES = {"SNMP": "share/zabbix/awa-snmp-6.0.yaml", "JMX": "share/jmx/zabbix-template.yaml"}
-PREVIOUS_RELEASE = "ee18dd24"
+PREVIOUS_RELEASE = "13aaea89"
 
 
 class Zabbix:

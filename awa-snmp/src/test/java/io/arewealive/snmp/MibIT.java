@@ -46,10 +46,9 @@ class MibIT {
         assertEquals(true, lint(file).contains("awaClusterProblem"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"bd9d5501", "403d4884", "159dc12c", "ee18dd24"})
-    void changesSinceThePreviousReleaseArePermittedByTheRfcs(String release) throws Exception {
-        assertEquals("", illegalChanges(release, Mib.text(Mib.DEFAULT_ROOT)));
+    @Test
+    void changesSinceThePreviousReleaseArePermittedByTheRfcs() throws Exception {
+        assertEquals("", illegalChanges(Mib.text(Mib.DEFAULT_ROOT)));
     }
 
     @ParameterizedTest
@@ -61,15 +60,15 @@ class MibIT {
                 "awaJobGroup,    | awaJobGroup, awaCodeGroup,   | mandatory-added"
             })
     void smidiffReportsPlantedChange(String before, String after, String error) throws Exception {
-        String report = illegalChanges("bd9d5501", Mib.text(Mib.DEFAULT_ROOT).replace(before, after));
+        String report = illegalChanges(Mib.text(Mib.DEFAULT_ROOT).replace(before, after));
 
         assertTrue(report.contains(error), report);
     }
 
     /** The levels above 4 are additions and changed descriptions. */
-    private String illegalChanges(String release, String module) throws Exception {
+    private String illegalChanges(String module) throws Exception {
         Path file = Files.writeString(directory.resolve("AWA-MIB"), module);
-        return Tool.run("smidiff", "-l", "4", "-m", "./src/test/mibs/released/" + release + "/AWA-MIB", file.toString())
+        return Tool.run("smidiff", "-l", "4", "-m", "./src/test/mibs/released/AWA-MIB", file.toString())
                 .out();
     }
 

@@ -12,35 +12,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The distribution of an earlier commit.
+ * The distribution of the previous release.
  *
  * @param launcher its {@code bin/awa}
  */
 record EarlierRelease(Path launcher) {
-    /** The previous release, to which a cluster must be able to roll back. */
-    static final String PREVIOUS = "ee18dd24";
+    /** The previous release, which must run beside this one, and to which a cluster must be able to roll back. */
+    private static final String PREVIOUS = "13aaea89";
 
-    /** Builds a commit of this source tree, or reuses its build in {@code target/releases} or in the directory {@code -Dtest.releases}. */
-    static EarlierRelease build(String commit) throws Exception {
+    /**
+     * Builds the previous release, or reuses its build in {@code target/releases} or in the directory {@code -Dtest.releases}. Skips the
+     * test in a checkout without history. On a CI server, .ci/compare-api fails in that case.
+     */
+    static EarlierRelease previous() throws Exception {
+        LaunchedServer.Result found = Launcher.run(Path.of("."), List.of("sh", "-c", "git cat-file -e " + PREVIOUS));
+        assumeTrue(found.code() == 0, "this checkout lacks commit " + PREVIOUS + "; run git fetch --unshallow");
         Path releases = Files.createDirectories(Path.of(System.getProperty("test.releases", "target/releases")))
                 .toAbsolutePath();
-        Path launcher = releases.resolve(commit).resolve("awa-standalone/target/awa/bin/awa");
+        Path sources = releases.resolve(PREVIOUS);
+        Path launcher = sources.resolve("awa-standalone/target/awa/bin/awa");
         // Test classes run in parallel JVMs. Closing the channel releases the lock.
         try (var channel =
                 FileChannel.open(releases.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.lock();
             if (!Files.exists(launcher)) {
-                run("src/build/build-release", commit, releases.resolve(commit).toString());
+                run("src/build/build-release", PREVIOUS, sources.toString());
             }
         }
         return new EarlierRelease(launcher);
-    }
-
-    /** Builds the previous release, or skips the test in a checkout without history. On a CI server, .ci/compare-api fails in that case. */
-    static EarlierRelease previous() throws Exception {
-        LaunchedServer.Result found = Launcher.run(Path.of("."), List.of("sh", "-c", "git cat-file -e " + PREVIOUS));
-        assumeTrue(found.code() == 0, "this checkout lacks commit " + PREVIOUS + "; run git fetch --unshallow");
-        return build(PREVIOUS);
     }
 
     /** Starts a server of this release for the first time. */

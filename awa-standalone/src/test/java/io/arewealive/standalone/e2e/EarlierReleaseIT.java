@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
@@ -21,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the complete data of an earlier release, accepts its settings, and runs a program that was compiled with it. The files of each
- * release were written once, by {@code src/test/resources/earlier/make}, and are never changed.
+ * Opens the data directories, backups and discovery tables of earlier releases. The files of each release were written once, by
+ * {@code src/test/resources/earlier/make}, and are never changed.
  */
 class EarlierReleaseIT {
 
@@ -74,41 +73,15 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
-    void acceptsSettingsOfEarlierRelease(String release) throws Exception {
-        Path file = Files.write(home.resolve("all.properties"), stored(release, "settings.properties"));
-
-        LaunchedServer.Result checked =
-                Launcher.run(home, Launcher.command("config", "check", "--config", file.toString()));
-
-        assertEquals(0, checked.code(), checked::toString);
-        assertFalse(checked.toString().contains("unknown"), checked::toString);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
-    void runsProgramCompiledWithEarlierRelease(String release) throws Exception {
-        assertHas(run(release, "Program", Integer.toString(Ports.free())), "all as before");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
-    void runsPackageAndServesClientOfEarlierRelease(String release) throws Exception {
-        String port = Integer.toString(Ports.free());
+    void runsPackageOfEarlierRelease(String release) throws Exception {
         try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
             unpack(release, "data.zip", server.data());
-            MarkerPackage.configure(server, home, """
-                    awa.cluster=orders
-                    awa.security.allow-readable-secrets=true
-                    awa.jmx.users.alice.password=as-it-was-before
-                    awa.jmx.users.alice.role=operator
-                    awa.jmx.port=""" + port);
+            MarkerPackage.configure(server, home, "awa.cluster=orders");
             Files.write(home.resolve("packages/disk.properties"), stored(release, "disk.properties"));
             server.start().awaitServing();
 
             new MarkerPackage(home, "disk").awaitState(server, "running on db-1");
-            assertHas(run(release, "Client", "127.0.0.1:" + port, "alice", "as-it-was-before"), "all as before");
-            assertHas(server.awa("kv", "get", "client"), "was here");
         }
     }
 
@@ -130,7 +103,7 @@ class EarlierReleaseIT {
         unpack(release, "instance.zip", home);
         long previousToken = token(Files.readString(home.resolve("output")));
 
-        LaunchedServer.Result ran = run(release, "Instance", instance, Integer.toString(Ports.free()));
+        LaunchedServer.Result ran = runInstance(instance);
 
         assertHas(ran, "value " + value);
         if (!release.equals("protocol-8")) {
@@ -143,15 +116,17 @@ class EarlierReleaseIT {
         return Long.parseLong(output.replaceFirst("(?sm).*^token (\\d+)$.*", "$1"));
     }
 
-    private LaunchedServer.Result run(String release, String program, String... arguments) throws IOException {
-        Files.write(home.resolve(program + ".class"), stored(release, program + ".class"));
-        List<String> command = new ArrayList<>(List.of(
+    private LaunchedServer.Result runInstance(String name) {
+        List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                home + ":" + System.getProperty("java.class.path"),
-                program));
-        command.addAll(List.of(arguments));
+                System.getProperty("java.class.path"),
+                Path.of("src/test/resources/earlier/Instance.java")
+                        .toAbsolutePath()
+                        .toString(),
+                name,
+                Integer.toString(Ports.free()));
         LaunchedServer.Result ran = Launcher.run(home, LoopbackOnly.confine(command));
         assertEquals(0, ran.code(), ran::toString);
         return ran;

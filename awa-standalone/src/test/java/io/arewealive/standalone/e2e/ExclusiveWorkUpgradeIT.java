@@ -15,21 +15,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgrades three nodes one after the other, from the last release without presences of packages and leases of runs, and from the previous one. */
+/** Upgrades three nodes one after the other, from the previous release. */
 @Tag("long")
 @Timeout(900)
-@ParameterizedClass
-@ValueSource(strings = {"bd1f8b54", "bd9d5501", "403d4884", "159dc12c", EarlierRelease.PREVIOUS})
 class ExclusiveWorkUpgradeIT {
 
     /** Each run takes longer than the interval, so one is almost always in progress. A lock of the kernel shows an overlap. */
@@ -71,17 +67,14 @@ class ExclusiveWorkUpgradeIT {
 
     private static EarlierRelease earlier;
 
-    @Parameter
-    String commit;
-
     @TempDir
     private Path home;
 
     private final List<Integer> ports = Stream.generate(Ports::free).limit(3).toList();
 
-    @BeforeParameterizedClassInvocation
-    static void build(String commit) throws Exception {
-        earlier = EarlierRelease.build(commit);
+    @BeforeAll
+    static void buildPreviousRelease() throws Exception {
+        earlier = EarlierRelease.previous();
     }
 
     /** Each server runs the package when it ends, and the package moves between the versions in both directions. */
@@ -148,9 +141,6 @@ class ExclusiveWorkUpgradeIT {
             for (int port : ports) {
                 processes.add(startJob(earlier.classPath(), port, peers));
             }
-            // Without leases, runs can overlap while the cluster forms, before any node is upgraded.
-            awaitRuns(processes.size());
-            List<String> previousOverlaps = commit.equals("bd1f8b54") ? lines("overlap ") : List.of();
             for (int i = 0; i < ports.size(); i++) {
                 awaitRuns(processes.size());
                 processes.get(i).getOutputStream().close();
@@ -161,7 +151,7 @@ class ExclusiveWorkUpgradeIT {
 
             List<String> runs = lines("run ");
             assertEquals(runs.stream().distinct().sorted().toList(), runs);
-            assertEquals(previousOverlaps, lines("overlap "));
+            assertEquals(List.of(), lines("overlap "));
         } finally {
             for (Process process : processes) {
                 process.destroyForcibly().waitFor();

@@ -173,8 +173,8 @@ class ReplacedInstancesIT {
     }
 
     @Test
-    void rollingUpdateLeadsFromAnEarlierReleaseAndBack() throws Exception {
-        var earlier = Optional.of(EarlierRelease.build("bd1f8b54"));
+    void rollingUpdateLeadsFromThePreviousReleaseAndBack() throws Exception {
+        var earlier = Optional.of(EarlierRelease.previous());
         deployment.release = earlier;
         Service service = deployment.deploy(Deployment.Discovery.DATABASE);
 

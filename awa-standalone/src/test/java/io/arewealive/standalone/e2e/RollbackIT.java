@@ -80,7 +80,7 @@ class RollbackIT {
 
     @Test
     @Tag("long")
-    void previousReleaseIgnoresTheLineageInTheDataDirectories() throws Throwable {
+    void applicationKeepsItsDataDirectories() throws Throwable {
         rollBackApplication(true);
 
         nodes.forEach(node -> assertTrue(Files.exists(node.data().resolve("lineage"))));

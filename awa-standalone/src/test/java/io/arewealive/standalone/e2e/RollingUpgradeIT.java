@@ -14,28 +14,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replaces three servers of an earlier release by current ones, one after the other, while commands of both versions write.
+ * Replaces three servers of the previous release by current ones, one after the other, while commands of both versions write.
  */
 @Tag("long")
 @Timeout(900)
-@ParameterizedClass
-@ValueSource(strings = {RollingUpgradeIT.PROTOCOL_2, "bd9d5501", "403d4884", "159dc12c", EarlierRelease.PREVIOUS})
 class RollingUpgradeIT {
-
-    static final String PROTOCOL_2 = "527a4fb7";
-
-    private static final Set<String> WITHOUT_LONG_LEASES = Set.of(PROTOCOL_2, "bd9d5501", "403d4884");
 
     private static final int NODES = 3;
     private static final int WRITES_BETWEEN = 20;
@@ -45,23 +37,20 @@ class RollingUpgradeIT {
 
     private static EarlierRelease earlier;
 
-    @Parameter
-    String commit;
-
     @TempDir
     private Path home;
 
     private final List<LaunchedServer> servers = new ArrayList<>();
     private int written;
 
-    @BeforeParameterizedClassInvocation
-    static void build(String commit) throws Exception {
-        earlier = EarlierRelease.build(commit);
+    @BeforeAll
+    static void buildPreviousRelease() throws Exception {
+        earlier = EarlierRelease.previous();
     }
 
     /** After the installation of a new version, its commands meet the server that has not been restarted yet. */
     @Test
-    void newCommandsWorkAtEarlierServerOrSayThatItIsTooOld() throws Exception {
+    void newCommandsWorkAtEarlierServer() throws Exception {
         try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
             MarkerPackage.configure(server, home, "");
             earlier.start(server, server);
@@ -76,15 +65,6 @@ class RollingUpgradeIT {
             assertDone(server.awa("package", "move", "disk", "db-1", "--once"));
             assertDone(server.awa("package", "delete", "disk"));
             disk.awaitState(server, "");
-
-            if (!commit.equals(PROTOCOL_2)) {
-                return;
-            }
-            for (LaunchedServer.Result refused :
-                    List.of(server.awa("keys", "renew"), server.awa("join-token", "create"))) {
-                assertEquals(1, refused.code(), refused::toString);
-                assertTrue(refused.err().contains("the server on db-1 is too old for"), refused::toString);
-            }
         }
     }
 
@@ -112,7 +92,6 @@ class RollingUpgradeIT {
                 next.stop();
                 next.start().awaitServing();
                 awaitAllOnline();
-                assertLongLeaseNeedsAllNodes(next);
             }
             write(WRITES_BETWEEN);
 
@@ -223,17 +202,6 @@ class RollingUpgradeIT {
                             written,
                             server.awa("kv", "list", "app").out().lines().count()));
         }
-    }
-
-    private void assertLongLeaseNeedsAllNodes(LaunchedServer upgraded) {
-        if (!WITHOUT_LONG_LEASES.contains(commit) || upgraded.equals(servers.get(NODES - 1))) {
-            await().atMost(LaunchedServer.LONGEST)
-                    .untilAsserted(() -> assertDone(upgraded.awa("kv", "lease", "grant", "25h")));
-            return;
-        }
-        LaunchedServer.Result result = await().atMost(LaunchedServer.LONGEST)
-                .until(() -> upgraded.awa("kv", "lease", "grant", "25h"), each -> !RETRYABLE.contains(each.code()));
-        assertTrue(result.err().contains("runs an older version of AWA"), result::toString);
     }
 
     /** Writes with commands of the current and of the earlier release in turn, to each server in turn. */

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that log commands have the same encoding and effect as in release ee18dd24. Otherwise, nodes that apply the same log during an upgrade
+ * Checks that log commands have the same encoding and effect as in release 13aaea89. Otherwise, nodes that apply the same log during an upgrade
  * or after a rollback would reach different states.
  */
 class LogReplayTest {
