@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -28,8 +30,13 @@ class EarlierReleaseIT {
     @TempDir
     private Path home;
 
+    /** Returns the directories of the releases. The first one is from commit e6389bd, and the last one from 13aaea89. */
+    static Stream<String> releases() {
+        return Stream.of(1, 2, 8, 12, 14, 19, 20, 21).map(protocol -> "protocol-" + protocol);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
+    @MethodSource("releases")
     void opensDataDirectoryOfEarlierRelease(String release) throws Exception {
         try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
             unpack(release, "data.zip", server.data());
@@ -45,15 +52,17 @@ class EarlierReleaseIT {
             assertHas(server.awa("node", "list"), "db-2");
             assertFalse(server.awa("node", "list").out().contains("db-3"));
             assertHas(server.awa("changes"), "db-3");
-            assertHas(server.awa("events"), "db-1 is the master");
             assertHas(server.awa("config", "show"), "awa.profile=fast");
-            assertHas(server.awa("check", "list"), "disk");
+            if (!release.equals("protocol-1")) { // that release has neither a master nor checks
+                assertHas(server.awa("events"), "db-1 is the master");
+                assertHas(server.awa("check", "list"), "disk");
+            }
             Readers.assertAllWork(server);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-2", "protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
+    @MethodSource("releases")
     void restoresBackupOfEarlierRelease(String release) throws Exception {
         try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
             Path backup = server.directory().resolve("orders.backup");
@@ -73,7 +82,7 @@ class EarlierReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20"})
+    @ValueSource(strings = {"protocol-8", "protocol-12", "protocol-14", "protocol-19", "protocol-20", "protocol-21"})
     void runsPackageOfEarlierRelease(String release) throws Exception {
         try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
             unpack(release, "data.zip", server.data());
@@ -97,7 +106,9 @@ class EarlierReleaseIT {
         "protocol-19, web-1, web-1",
         "protocol-19, web-2, web-1",
         "protocol-20, web-1, web-1",
-        "protocol-20, web-2, web-1"
+        "protocol-20, web-2, web-1",
+        "protocol-21, web-1, web-1",
+        "protocol-21, web-2, web-1"
     })
     void continuesWithDiscoveryTableOfEarlierRelease(String release, String instance, String value) throws Exception {
         unpack(release, "instance.zip", home);
