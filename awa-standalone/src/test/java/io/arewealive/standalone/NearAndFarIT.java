@@ -74,6 +74,18 @@ class NearAndFarIT {
         assertEquals(local.nodes().list(), remote.nodes().list());
     }
 
+    /** The remedies for unreadable records need this, and {@code awa kv --force} uses the same operations. */
+    @Test
+    void operatorWritesRecordsOfFailoverThroughJmx() {
+        String key = "awa/lock/report";
+
+        remote.by("alice").keyValue().set(key, KvValue.of("?")).orElseThrow();
+        assertEquals(Optional.of("?"), local.keyValue().getText(key));
+
+        remote.keyValue().unset(key).orElseThrow();
+        assertEquals(Optional.empty(), local.keyValue().getText(key));
+    }
+
     /** Makes every kind of write as alice, and one without an author. */
     private static void write(Cluster cluster, String name, String hold) throws InterruptedException {
         long version = cluster.nodes().version();

@@ -74,7 +74,7 @@ class KeyValueIT {
 
     /** An unreadable record would block a leadership permanently. */
     @Test
-    void onlyOperatorsMayWriteRecordsOfFailover() {
+    void programsCannotWriteRecordsOfFailoverUnderAnyAuthor() {
         try (var cluster = new TestCluster(directory, Transport.SHARED_LOOPBACK)) {
             Awa awa = cluster.start("a", 18_150, true, 0);
             awaiting().until(() -> awa.awaitJoined(Duration.ofMillis(100)));
@@ -82,13 +82,14 @@ class KeyValueIT {
                 var mine = new KvWrite.Set(key, KvValue.of("mine"), 0);
                 var several = new KvWrite.All(List.of(new KvWrite.Set("app/x", KvValue.of("1"), 0), mine));
                 for (KvWrite write : List.of(mine, several, new KvWrite.Unset(key))) {
-                    Outcome outcome = awa.keyValue().write(awa.keyValue().newCommandId(), write, TIMEOUT);
-                    assertTrue(outcome.isRefused(Refusal.INVALID), outcome::toString);
+                    for (KeyValue store : List.of(awa.keyValue(), awa.by("ops").keyValue())) {
+                        Outcome outcome = store.write(store.newCommandId(), write, TIMEOUT);
+                        assertTrue(outcome.isRefused(Refusal.INVALID), outcome::toString);
+                    }
                 }
-                done(awa.by("ops").keyValue().set(key, KvValue.of("mine")));
-                done(awa.by("ops").keyValue().unset(key));
             }
             done(awa.keyValue().set("awa/leaders", KvValue.of("mine")));
+            done(awa.by("ops").keyValue().set("app/x", KvValue.of("mine")));
         }
     }
 
