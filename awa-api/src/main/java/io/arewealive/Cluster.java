@@ -117,7 +117,7 @@ public interface Cluster {
     /**
      * Returns a view of this cluster that attributes its writes to the given author. The author appears in
      * {@link io.arewealive.node.NodeChange#author}, in key changes and in events. The default author is
-     * {@code operator}.
+     * {@code operator}. The author does not affect which writes are allowed.
      *
      * @param author 1 to 128 printable characters, at most 256 bytes in UTF-8, for example {@code alice}
      * @throws IllegalArgumentException if the author is invalid

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.Awa;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.internal.OperatorAccess;
 import io.arewealive.kv.KvValue;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeState;
@@ -55,8 +56,8 @@ class DeletedCandidatesIT {
     private static String store(Awa awa, NodeId node, String name) {
         String key = "awa/candidate/report/" + node;
         String record = "{'v':1,'node':'%s','name':'%s','priority':0}".formatted(node, name);
-        awa.by("operator:test")
-                .keyValue()
+        ((OperatorAccess) awa)
+                .unguardedKeyValue()
                 .set(key, KvValue.of(record.replace('\'', '"')))
                 .orElseThrow();
         return key;

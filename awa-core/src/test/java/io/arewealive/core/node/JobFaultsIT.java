@@ -10,6 +10,7 @@ import io.arewealive.core.network.setup.ChannelOptions.Transport;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
+import io.arewealive.internal.OperatorAccess;
 import io.arewealive.kv.KvValue;
 import io.arewealive.part.Registration;
 import io.arewealive.testkit.Ports;
@@ -208,8 +209,8 @@ class JobFaultsIT {
     }
 
     private void store(String key, String json) {
-        awa.by("operator:test")
-                .keyValue()
+        ((OperatorAccess) awa)
+                .unguardedKeyValue()
                 .set(key, KvValue.of(json.replace("'", "\"")))
                 .orElseThrow();
     }

@@ -1,10 +1,12 @@
 package io.arewealive.jmx.bean;
 
 import io.arewealive.Cluster;
+import io.arewealive.internal.OperatorAccess;
 import io.arewealive.jmx.open.Arguments;
 import io.arewealive.jmx.open.Operation;
 import io.arewealive.jmx.open.Parameter;
 import io.arewealive.jmx.shape.WriteLines;
+import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Operator;
 import java.util.ArrayList;
@@ -86,11 +88,16 @@ final class KeyValueWrites {
                 description,
                 parameters,
                 more,
-                (signed, arguments) -> signed.keyValue()
+                (signed, arguments) -> storeOf(signed)
                         .write(
                                 CommandIds.readOptional(arguments, signed.keyValue()),
                                 write.apply(arguments),
                                 Timeouts.LOG.read(arguments)));
+    }
+
+    /** JMX clients are operators, who must be able to repair internal records. */
+    private static KeyValue storeOf(Cluster cluster) {
+        return cluster instanceof OperatorAccess access ? access.unguardedKeyValue() : cluster.keyValue();
     }
 
     private List<Operation> ofValues() {

@@ -58,7 +58,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
             BooleanSupplier awaitsFirstJoin,
             boolean failFast,
             Runnable closing) {
-        super(sources, commands, false);
+        super(sources, commands);
         this.snapshots = sources.snapshots();
         this.statusAssembler = sources.statusAssembler();
         this.failover = failover;

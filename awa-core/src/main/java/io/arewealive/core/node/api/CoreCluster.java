@@ -14,6 +14,7 @@ import io.arewealive.event.Events;
 import io.arewealive.exec.Exec;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.Packages;
+import io.arewealive.internal.OperatorAccess;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.log.Log;
 import io.arewealive.maintenance.Maintenance;
@@ -25,7 +26,7 @@ import java.time.Duration;
  * Implements the cluster of the public API. Reads the published snapshot, and submits changes to the loop on behalf of
  * one author.
  */
-public class CoreCluster implements Cluster {
+public class CoreCluster implements Cluster, OperatorAccess {
 
     private static final Duration MAX_STATUS_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
@@ -45,12 +46,10 @@ public class CoreCluster implements Cluster {
 
     private final Sources sources;
     private final CommandSubmitter commands;
-    private final boolean isByOperator;
 
-    CoreCluster(Sources sources, CommandSubmitter commands, boolean isByOperator) {
+    CoreCluster(Sources sources, CommandSubmitter commands) {
         this.sources = sources;
         this.commands = commands;
-        this.isByOperator = isByOperator;
     }
 
     @Override
@@ -77,7 +76,12 @@ public class CoreCluster implements Cluster {
 
     @Override
     public final KeyValue keyValue() {
-        return new CoreKeyValue(sources.keys(), commands, isByOperator);
+        return new CoreKeyValue(sources.keys(), commands, true);
+    }
+
+    @Override
+    public final KeyValue unguardedKeyValue() {
+        return new CoreKeyValue(sources.keys(), commands, false);
     }
 
     @Override
@@ -143,6 +147,6 @@ public class CoreCluster implements Cluster {
 
     @Override
     public final Cluster by(String author) {
-        return new CoreCluster(sources, commands.by(author), true);
+        return new CoreCluster(sources, commands.by(author));
     }
 }

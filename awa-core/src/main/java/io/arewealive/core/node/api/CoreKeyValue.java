@@ -41,18 +41,18 @@ public final class CoreKeyValue implements KeyValue {
 
     private final Sources sources;
     private final CommandSubmitter commands;
-    private final boolean isByOperator;
+    private final boolean isGuarded;
 
     /**
      * Creates the key-value API for one author.
      *
-     * @param isByOperator whether writes to the {@link ReservedKeys}, such as the records of leaderships, locks and
-     *     jobs, are allowed
+     * @param isGuarded whether writes to the {@link ReservedKeys}, such as the records of leaderships, locks and jobs,
+     *     are refused
      */
-    CoreKeyValue(Sources sources, CommandSubmitter commands, boolean isByOperator) {
+    CoreKeyValue(Sources sources, CommandSubmitter commands, boolean isGuarded) {
         this.sources = sources;
         this.commands = commands;
-        this.isByOperator = isByOperator;
+        this.isGuarded = isGuarded;
     }
 
     @Override
@@ -113,7 +113,7 @@ public final class CoreKeyValue implements KeyValue {
 
     @Override
     public Outcome write(CommandId commandId, KvWrite write, Duration timeout) {
-        Optional<String> reserved = isByOperator ? Optional.empty() : ReservedKeys.changedBy(write);
+        Optional<String> reserved = isGuarded ? ReservedKeys.changedBy(write) : Optional.empty();
         if (reserved.isPresent()) {
             return new Outcome.Refused(
                     commandId,
