@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.Cluster;
+import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.remote.JMXConnectorServer;
@@ -72,6 +74,18 @@ class NearAndFarIT {
 
         assertEquals(local.status().version(), remote.status().version());
         assertEquals(local.nodes().list(), remote.nodes().list());
+    }
+
+    /** A node reports that nothing was written only for its own ids, so a client must not create any itself. */
+    @Test
+    void idsOfRemoteClientAreTheNodesOwn() {
+        List<CommandId> ids =
+                Stream.generate(remote.keyValue()::newCommandId).limit(10).toList();
+        local.close();
+
+        for (CommandId id : ids) {
+            assertInstanceOf(Outcome.NoLeader.class, local.log().noop(id, LONGEST));
+        }
     }
 
     /** The remedies for unreadable records need this, and {@code awa kv --force} uses the same operations. */

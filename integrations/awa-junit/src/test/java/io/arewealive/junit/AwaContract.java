@@ -476,6 +476,9 @@ abstract class AwaContract {
                 awaiting()
                         .until(() -> store().write(store().newCommandId(), new KvWrite.Unset("quorum/other"), BRIEFLY)
                                 instanceof Outcome.NoQuorum);
+                CommandId ofAnotherProcess = CommandId.madeAt(1);
+                var unset = new KvWrite.Unset("quorum/other");
+                assertInstanceOf(Outcome.Unknown.class, store().write(ofAnotherProcess, unset, BRIEFLY));
                 assertInstanceOf(Reading.NoQuorum.class, store().get("quorum/key"));
                 assertInstanceOf(LockAttempt.Unavailable.class, failover().attemptLock("quorum", HOUR));
                 return store().get("quorum/key", Consistency.LOCAL, SECOND)

@@ -2,6 +2,7 @@ package io.arewealive.core.node.api;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
@@ -17,7 +18,6 @@ import io.arewealive.status.RemedyStyle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -27,12 +27,13 @@ import org.junit.jupiter.api.Test;
 /** The outcomes of commands, above all of those that the node loop does not answer. No loop reads the mailbox in these tests. */
 class CommandSubmitterTest {
 
-    private static final CommandId ID = new CommandId(new UUID(1, 1));
+    private static final CommandId ID = CommandId.madeAt(1);
     private static final long FIRST_TOKEN = 1;
     private static final String QUERY_LATER = "; query the outcome later by the command's id " + ID;
 
     private final Mailbox mailbox = new Mailbox();
     private final PendingCalls calls = new PendingCalls(mailbox);
+    private final CommandSubmitter submitter = new CommandSubmitter(calls, Wording.COMMANDS);
 
     @Test
     void reportsThatClosedNodeHasWrittenNothing() {
@@ -40,8 +41,33 @@ class CommandSubmitterTest {
 
         String message =
                 "nothing was written, because this node is closed or has failed (see its status); use another node";
-        assertEquals(new Outcome.NoLeader(ID, message), submit());
+        CommandId id = submitter.newCommandId();
+        assertEquals(new Outcome.NoLeader(id, message), submit(id));
+        assertEquals(new Outcome.NoLeader(id, message), submit(id), "the first attempt has written nothing either");
         assertEquals(List.of(message), explained(submitWithoutWaiting()));
+    }
+
+    @Test
+    void reportsUnknownOutcomeForIdOfAnotherProcess() {
+        calls.close();
+
+        Outcome outcome = submit(ID);
+
+        assertEquals("unknown", outcome.word());
+        assertFalse(outcome.explain().contains("nothing was written"), outcome::explain);
+    }
+
+    @Test
+    void outcomeRemainsUnknownIfClosedNodeRejectsTheRetry() {
+        Thread.currentThread().interrupt();
+        CommandId id = submitter.newCommandId();
+        Outcome first = submit(id);
+        assertTrue(Thread.interrupted());
+        calls.close();
+
+        Outcome retry = submit(id);
+
+        assertEquals(List.of("unknown", "unknown"), List.of(first.word(), retry.word()));
     }
 
     @Test
@@ -52,7 +78,8 @@ class CommandSubmitterTest {
         }
 
         String message = "nothing was written, because this node is overloaded; try again";
-        assertEquals(new Outcome.NoLeader(ID, message), submit());
+        CommandId id = submitter.newCommandId();
+        assertEquals(new Outcome.NoLeader(id, message), submit(id));
         assertEquals(List.of(message), explained(submitWithoutWaiting()));
     }
 
@@ -60,7 +87,7 @@ class CommandSubmitterTest {
     @Tag("slow")
     void reportsUnknownOutcomeIfNodeIsClosedDuringTheCall() throws Exception {
         List<Outcome> withoutWaiting = submitWithoutWaiting();
-        var call = new FutureTask<>(this::submit);
+        var call = new FutureTask<>(() -> submit(ID));
         var caller = new Thread(call);
         caller.start();
         await().atMost(Duration.ofMinutes(1)).until(() -> caller.getState() == Thread.State.TIMED_WAITING);
@@ -78,7 +105,7 @@ class CommandSubmitterTest {
     void reportsUnknownOutcomeIfCallerIsInterrupted() {
         Thread.currentThread().interrupt();
 
-        Outcome outcome = submit();
+        Outcome outcome = submit(ID);
 
         assertTrue(Thread.interrupted());
         assertEquals(new Outcome.Unknown(ID, "the calling thread was interrupted" + QUERY_LATER), outcome);
@@ -89,7 +116,7 @@ class CommandSubmitterTest {
     void reportsUnknownOutcomeIfLoopDoesNotRespond() {
         assertEquals(
                 new Outcome.Unknown(ID, "this node did not respond in time" + QUERY_LATER),
-                submit(CommandSubmitter.MIN_TIMEOUT));
+                submitter.submit(ID, new Command.Noop(), CommandSubmitter.MIN_TIMEOUT));
     }
 
     @Test
@@ -132,8 +159,7 @@ class CommandSubmitterTest {
     /** Returns the list that receives the outcome. */
     private List<Outcome> submitWithoutWaiting() {
         List<Outcome> outcomes = new CopyOnWriteArrayList<>();
-        new CommandSubmitter(calls, Wording.COMMANDS)
-                .submit(Optional.empty(), new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
+        submitter.submit(Optional.empty(), new Command.Noop(), Duration.ofMinutes(1), outcomes::add);
         return outcomes;
     }
 
@@ -141,11 +167,7 @@ class CommandSubmitterTest {
         return outcomes.stream().map(Outcome::explain).toList();
     }
 
-    private Outcome submit() {
-        return submit(Duration.ofMinutes(1));
-    }
-
-    private Outcome submit(Duration timeout) {
-        return new CommandSubmitter(calls, Wording.COMMANDS).submit(ID, new Command.Noop(), timeout);
+    private Outcome submit(CommandId id) {
+        return submitter.submit(id, new Command.Noop(), Duration.ofMinutes(1));
     }
 }
