@@ -69,12 +69,15 @@ public sealed interface Outcome {
     /**
      * Returns the overall outcome of a retry after an earlier attempt with the same id returned {@link Unknown}.
      * {@link NoQuorum} and {@link NoLeader} become {@link Unknown}, because they state only that the latest attempt
-     * wrote nothing.
+     * wrote nothing. A node does this itself, except for attempts that it cannot know: attempts through other nodes
+     * with an id that this node has created.
      */
     default Outcome afterUnknown() {
-        return this instanceof NoQuorum || this instanceof NoLeader
-                ? new Unknown(commandId(), "an earlier attempt may still be applied; this one was not: " + message())
-                : this;
+        if (this instanceof NoQuorum || this instanceof NoLeader) {
+            String cause = message().replace("nothing was written", "this attempt wrote nothing");
+            return new Unknown(commandId(), "an earlier attempt may still be applied; " + cause);
+        }
+        return this;
     }
 
     /**
@@ -164,7 +167,8 @@ public sealed interface Outcome {
 
     /**
      * The command was not executed because there is no quorum. This attempt never entered a log, so it will not be
-     * applied later. An earlier attempt with the same id that returned {@link Unknown} may still be applied.
+     * applied later. If the id is from another node, or an earlier attempt through this node may still be applied, the
+     * outcome is {@link Unknown} instead.
      *
      * @param message what is missing
      */
@@ -199,8 +203,8 @@ public sealed interface Outcome {
     }
 
     /**
-     * The command entered a log, but its outcome was not observed in time. Query it later with
-     * {@code NodeTable.outcomeOf}, or retry with the same id.
+     * The command may have entered a log, in this or an earlier attempt, but its outcome was not observed in time.
+     * Query it later with {@code NodeTable.outcomeOf}, or retry with the same id.
      *
      * @param message what was observed
      * @param forgotten whether the outcome can no longer be determined, because too many commands have followed since

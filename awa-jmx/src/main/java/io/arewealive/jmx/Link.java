@@ -20,10 +20,12 @@ import java.util.function.Supplier;
  */
 final class Link implements AutoCloseable {
 
+    /** How long a server that has just started may wait for its cluster before it creates a command id. */
+    private static final Duration NEW_ID_TIME = Duration.ofSeconds(2);
+
     private final List<? extends Supplier<RemoteServer>> servers;
     private final BeanSearch search;
     private final Duration timeout;
-    private final RemoteIds ids = new RemoteIds();
     private final ReentrantLock connecting = new ReentrantLock();
     private volatile Optional<Connection> current = Optional.empty();
     private volatile boolean closed;
@@ -55,8 +57,9 @@ final class Link implements AutoCloseable {
         return new Link(servers, search, timeout);
     }
 
+    /** Requests an id from the server, which can tell a first attempt from a retry only for its own ids. */
     CommandId newCommandId() {
-        return ids.next(this);
+        return CommandId.parse((String) invoke(RemoteNodeTable.TYPE, "newCommandId", NEW_ID_TIME));
     }
 
     /** Reads attributes in one call, so that their values are consistent, and returns them by name. */

@@ -86,11 +86,15 @@ final class InMemoryJobs implements Jobs {
 
     @Override
     public CommandId newCommandId() {
-        return CommandId.madeAt(node.clock.millis());
+        return node.attempts.register(CommandId.madeAt(node.clock.millis()));
     }
 
     @Override
     public Outcome change(CommandId commandId, JobOperation operation, String name, Duration timeout) {
+        return node.attempts.run(commandId, () -> apply(commandId, operation, name));
+    }
+
+    private Outcome apply(CommandId commandId, JobOperation operation, String name) {
         return node.compute(() -> {
             InMemoryJob job = Optional.ofNullable(jobs.get(name)).orElseGet(() -> newJob(name));
             KvWrite write;

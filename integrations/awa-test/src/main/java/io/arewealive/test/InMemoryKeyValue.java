@@ -47,7 +47,7 @@ final class InMemoryKeyValue implements KeyValue {
 
     @Override
     public CommandId newCommandId() {
-        return CommandId.madeAt(0);
+        return node.attempts.register(CommandId.madeAt(0));
     }
 
     @Override
@@ -86,6 +86,10 @@ final class InMemoryKeyValue implements KeyValue {
                 requireNotOwn(ofKey.key());
             }
         }
+        return node.attempts.run(commandId, () -> apply(commandId, write));
+    }
+
+    private Outcome apply(CommandId commandId, KvWrite write) {
         return node.compute(() -> {
             if (!node.hasQuorum()) {
                 return node.isClosed()

@@ -1,5 +1,6 @@
 package io.arewealive.test;
 
+import io.arewealive.core.consensus.CommandAttempts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeContext {
 
     final ManualClock clock;
+    final CommandAttempts attempts = new CommandAttempts();
 
     private final Queue<Runnable> notifications = new ArrayDeque<>();
     private final List<Throwable> failures = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.arewealive.core.node.api;
 import io.arewealive.Cluster;
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.core.consensus.CommandAttempts;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.remedy.SharedTexts;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  *
  * @param author the author that is recorded with the commands
  */
-public record CommandSubmitter(PendingCalls calls, Wording wording, String author) {
+public record CommandSubmitter(PendingCalls calls, CommandAttempts attempts, Wording wording, String author) {
 
     /** The author if the caller does not name one. */
     private static final String DEFAULT_AUTHOR = "operator";
@@ -27,16 +28,16 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
     public CommandSubmitter(PendingCalls calls, Wording wording) {
-        this(calls, wording, DEFAULT_AUTHOR);
+        this(calls, new CommandAttempts(), wording, DEFAULT_AUTHOR);
     }
 
     /** Returns a submitter for another author. */
     public CommandSubmitter by(String whom) {
-        return new CommandSubmitter(calls, wording, Cluster.requireAuthor(whom));
+        return new CommandSubmitter(calls, attempts, wording, Cluster.requireAuthor(whom));
     }
 
     CommandId newCommandId() {
-        return calls.newCommandId();
+        return attempts.register(calls.newCommandId());
     }
 
     /**
@@ -47,6 +48,11 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
      */
     public Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
+        return attempts.run(id, () -> execute(id, command, timeout));
+    }
+
+    /** Submits a command as part of an attempt in {@link CommandAttempts#run}, and waits for its outcome. */
+    Outcome execute(CommandId id, Command command, Duration timeout) {
         boolean isEarlyId = calls.startup().takeEarlyId(id);
         Duration left = calls.startup().await(timeout);
         Outcome outcome = send(id, command, left);
@@ -54,7 +60,7 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
             // The id was created during startup, before this node knew the commit index. The id therefore looked old,
             // and the cluster mistook the command for a retry whose outcome is no longer stored. Retry with a new id.
             // This is safe, because the cluster never applies the command under the old id.
-            return send(newCommandId(), command, left);
+            return send(calls.newCommandId(), command, left);
         }
         return outcome;
     }
@@ -91,7 +97,7 @@ public record CommandSubmitter(PendingCalls calls, Wording wording, String autho
      */
     public void submit(Optional<CommandId> earlier, Command command, Duration timeout, Consumer<Outcome> then) {
         requireTimeout(timeout);
-        CommandId id = earlier.orElseGet(this::newCommandId);
+        CommandId id = earlier.orElseGet(calls::newCommandId);
         calls.askAsync(
                 Outcome.class,
                 token -> new Input.Submit(token, id, author, command, timeout.toNanos()),

@@ -50,6 +50,11 @@ record RecordChanges(
      */
     Outcome apply(CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
         CommandSubmitter.requireTimeout(timeout);
+        return commands.attempts().run(commandId, () -> writeWhenCurrent(commandId, timeout, isCurrent, request));
+    }
+
+    private Outcome writeWhenCurrent(
+            CommandId commandId, Duration timeout, Predicate<RecordSnapshot> isCurrent, Request request) {
         StartupWait startup = commands.calls().startup();
 
         Duration left = startup.await(timeout);
@@ -73,7 +78,7 @@ record RecordChanges(
         var isFirst = new AtomicBoolean(true);
         var updates = new RecordUpdates(
                 records,
-                command -> commands.submit(
+                command -> commands.execute(
                         isFirst.getAndSet(false) ? commandId : commands.newCommandId(), command, timeout));
         try {
             return updates.apply(current -> request.change(current, status.get(), clock.get()))
