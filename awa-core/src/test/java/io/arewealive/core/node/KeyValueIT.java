@@ -11,6 +11,8 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.command.Refusal;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
+import io.arewealive.failover.JobOperation;
+import io.arewealive.failover.Schedule;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvChange;
@@ -93,13 +95,32 @@ class KeyValueIT {
         }
     }
 
-    /** Clients of earlier versions create their ids themselves. */
+    /** Such an id has no log index, so the cluster could not recognize a retry after it has discarded the outcome. */
     @Test
-    void acceptsForeignCommandIdAndAppliesItOnce() {
+    void refusesArbitraryUuidAsCommandId() {
         try (var cluster = new TestCluster(directory, Transport.SHARED_LOOPBACK)) {
             Awa awa = cluster.start("a", 18_151, true, 0);
             awaiting().until(() -> awa.awaitJoined(Duration.ofMillis(100)));
+            awa.failover().schedule("report", Schedule.every(Duration.ofDays(1)), due -> {});
             var id = new CommandId(UUID.randomUUID());
+
+            List<Outcome> outcomes = List.of(
+                    awa.keyValue().write(id, new KvWrite.Set("app/x", KvValue.of("1"), 0), TIMEOUT),
+                    awa.log().noop(id, TIMEOUT),
+                    awa.jobs().change(id, JobOperation.PAUSE, "report", TIMEOUT));
+
+            outcomes.forEach(outcome -> assertTrue(outcome.isRefused(Refusal.INVALID), outcome::toString));
+            assertEquals(Optional.empty(), awa.keyValue().getText("app/x"));
+        }
+    }
+
+    /** JMX clients of the previous release create such ids. */
+    @Test
+    void appliesCommandIdOfAnotherProcessOnce() {
+        try (var cluster = new TestCluster(directory, Transport.SHARED_LOOPBACK)) {
+            Awa awa = cluster.start("a", 18_152, true, 0);
+            awaiting().until(() -> awa.awaitJoined(Duration.ofMillis(100)));
+            CommandId id = CommandId.madeAt(1);
             var write = new KvWrite.Set("app/x", KvValue.of("1"), 0);
 
             var first = assertInstanceOf(Outcome.Done.class, awa.keyValue().write(id, write, TIMEOUT));
@@ -109,6 +130,26 @@ class KeyValueIT {
             assertEquals(first.number(), again.number());
             assertTrue(again.already());
             assertEquals(KvValue.of("2"), value(awa.keyValue(), "app/x"));
+        }
+    }
+
+    @Test
+    void appliesOperationOnceIfItsFirstWriteHadAConflict() {
+        try (var cluster = new TestCluster(directory, Transport.SHARED_LOOPBACK)) {
+            Awa awa = cluster.start("a", 18_153, true, 0);
+            awaiting().until(() -> awa.awaitJoined(Duration.ofMillis(100)));
+            awa.failover().schedule("report", Schedule.every(Duration.ofDays(1)), due -> {});
+            CommandId id = awa.jobs().newCommandId();
+            // Leaves the same outcome under this id as a conflict with another client does.
+            Outcome conflict = awa.keyValue().write(id, new KvWrite.Unset("missing"), TIMEOUT);
+            assertTrue(conflict.isRefused(Refusal.KEY_MISSING), conflict::toString);
+
+            Outcome first = awa.jobs().change(id, JobOperation.PAUSE, "report", TIMEOUT);
+            awa.jobs().resume("report").orElseThrow();
+            Outcome again = awa.jobs().change(id, JobOperation.PAUSE, "report", TIMEOUT);
+
+            assertEquals(first.orElseThrow().number(), again.orElseThrow().number());
+            assertTrue(again.orElseThrow().already());
         }
     }
 

@@ -150,10 +150,9 @@ class KeyValueIT {
         assertEquals(first.getInt("revision"), again.getInt("revision"));
         assertEquals(id, again.getString("commandId"));
         run(0, 2, "changes", "--id", id);
-        String elsewhere = UUID.randomUUID().toString();
-        run(0, 1, "kv", "set", "once", "w", "--id", elsewhere);
-        assertTrue(json(run(0, 3, "kv", "set", "once", "w", "--id", elsewhere, "--json"))
-                .getBoolean("already"));
+        String arbitrary = UUID.randomUUID().toString();
+        LaunchedServer.Result refused = run(1, 1, "kv", "set", "once", "w", "--id", arbitrary);
+        assertTrue(refused.err().contains("awa changes --new-id"), refused::toString);
     }
 
     @Test

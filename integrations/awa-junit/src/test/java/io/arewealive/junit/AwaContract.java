@@ -50,6 +50,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -397,6 +398,7 @@ abstract class AwaContract {
 
         assertEquals(List.of(false, true), List.of(first.already(), repeated.already()));
         assertEquals(first.number(), repeated.number());
+        assertEquals("INVALID", result(store().write(new CommandId(UUID.randomUUID()), set, LIMIT)));
         assertEquals(Optional.of("2"), store().getText("once/key"));
     }
 
