@@ -43,8 +43,8 @@ public record CommandId(UUID value) {
     }
 
     /**
-     * Returns the log index at which this id was created; empty for a UUID from another source, which does not allow
-     * retries.
+     * Returns the log index at which this id was created; empty for a UUID from another source. A command with such an
+     * id is refused.
      */
     public OptionalLong logIndex() {
         return value.version() == VERSION && value.variant() == VARIANT

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
 import io.arewealive.core.base.values.BoundedMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,8 +31,18 @@ public final class CommandAttempts {
         return id;
     }
 
-    /** Runs one attempt of a command, and returns an outcome that is true for all attempts with this id. */
+    /**
+     * Runs one attempt of a command, and returns an outcome that is true for all attempts with this id. Refuses an id
+     * without a log index, because the cluster could mistake a late retry for a new command.
+     */
     public Outcome run(CommandId id, Supplier<Outcome> attempt) {
+        if (id.logIndex().isEmpty()) {
+            return new Outcome.Refused(
+                    id,
+                    Refusal.INVALID,
+                    id + " is not a command id that AWA has issued, so a retry could be executed twice; this attempt"
+                            + " was not executed. Get an id from newCommandId() or awa changes --new-id");
+        }
         begin(id);
         return finish(id, attempt.get());
     }

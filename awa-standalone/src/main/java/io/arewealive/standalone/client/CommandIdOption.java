@@ -14,7 +14,8 @@ public final class CommandIdOption {
             names = {"--id", "--command-id"},
             paramLabel = "ID",
             converter = AnyId.class,
-            description = "Retry an earlier attempt that had this command id. The command is executed at most once.")
+            description = "Command id of an earlier attempt, or from awa changes --new-id. The command is executed at"
+                    + " most once.")
     private @Nullable CommandId id;
 
     /** Returns true if an id was given, which means that an earlier attempt may have been executed. */

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.StartException;
-import io.arewealive.command.CommandId;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -192,7 +191,7 @@ class OverlappingInstancesIT {
         Awa previous = joined(instance("web-1").database(database));
         Map.of("awa.snmp.bind", host, "awa.snmp.port", "1161", "awa.snmp.enabled", "true")
                 .forEach((key, value) -> assertTrue(previous.settings()
-                        .set(new CommandId(UUID.randomUUID()), key, value, LaunchedServer.LONGEST)
+                        .set(previous.settings().newCommandId(), key, value, LaunchedServer.LONGEST)
                         .isDone()));
         awaitViewer(DEFAULT_PORT, "web-1");
         Awa next = joined(instance("web-2").database(database));

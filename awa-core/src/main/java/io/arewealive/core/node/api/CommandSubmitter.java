@@ -40,12 +40,7 @@ public record CommandSubmitter(PendingCalls calls, CommandAttempts attempts, Wor
         return attempts.register(calls.newCommandId());
     }
 
-    /**
-     * Submits a command and waits for its outcome. The id prevents the command from being executed twice.
-     *
-     * <p>An id may come from a source other than {@link #newCommandId}, such as an older client. Such an id prevents a
-     * second execution only as long as the cluster stores the command's outcome.
-     */
+    /** Submits a command and waits for its outcome. The id prevents the command from being executed twice. */
     public Outcome submit(CommandId id, Command command, Duration timeout) {
         requireTimeout(timeout);
         return attempts.run(id, () -> execute(id, command, timeout));

@@ -10,9 +10,12 @@ import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.records.ReplicatedRecords;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.status.ClusterStatus;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,8 +40,8 @@ record RecordChanges(
     }
 
     /**
-     * Applies a change and returns its outcome. The first attempt uses the given command id. Retries after a conflict
-     * with another client use new ids.
+     * Applies a change and returns its outcome. The first write uses the given command id. Further writes, such as
+     * after a conflict with another client, derive their ids from it, so that a retry of the call repeats none of them.
      */
     Outcome apply(CommandId commandId, Duration timeout, Request request) {
         return apply(commandId, timeout, current -> true, request);
@@ -75,16 +78,23 @@ record RecordChanges(
     }
 
     private Outcome write(CommandId commandId, Duration timeout, Request request) {
-        var isFirst = new AtomicBoolean(true);
-        var updates = new RecordUpdates(
-                records,
-                command -> commands.execute(
-                        isFirst.getAndSet(false) ? commandId : commands.newCommandId(), command, timeout));
+        var nextId = new AtomicReference<>(commandId);
+        var updates = new RecordUpdates(records, command -> {
+            Outcome outcome = commands.execute(Objects.requireNonNull(nextId.get()), command, timeout);
+            nextId.set(successorOf(outcome.commandId()));
+            return outcome;
+        });
         try {
             return updates.apply(current -> request.change(current, status.get(), clock.get()))
                     .orElseThrow();
         } catch (RejectedException e) {
             return new Outcome.Refused(commandId, Refusal.INVALID, e.describe(commands.wording()));
         }
+    }
+
+    /** Returns an id with the same log index. Every node computes the same result. */
+    private static CommandId successorOf(CommandId id) {
+        UUID hash = UUID.nameUUIDFromBytes(id.toString().getBytes(StandardCharsets.UTF_8));
+        return new CommandId(new UUID(id.value().getMostSignificantBits(), hash.getLeastSignificantBits()));
     }
 }
