@@ -189,7 +189,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    private record TestPlan(Map<String, String> settings, Optional<InstantSource> clock) implements AwaProvider.Plan {
+    record TestPlan(Map<String, String> settings, Optional<InstantSource> clock) implements AwaProvider.Plan {
 
         @Override
         public <T> Optional<T> resource(Class<T> type) {
