@@ -58,9 +58,10 @@ record MachineSetup(
     /**
      * Returns the setup of the state machine.
      *
+     * @param mayBootstrap whether this node may form a cluster together with the other nodes in {@code awa.join}
      * @param hasReceivers tells whether this node currently has an alert receiver
      */
-    NodeSetup setup(Node self, DataDirectory data, BooleanSupplier hasReceivers) {
+    NodeSetup setup(Node self, DataDirectory data, boolean mayBootstrap, BooleanSupplier hasReceivers) {
         return new NodeSetup(
                 self,
                 config.setting("awa.node.zone"),
@@ -75,7 +76,7 @@ record MachineSetup(
                 config.start().join().stream().map(HostPort::toString).toList(),
                 new NodeSetup.JoinOptions(
                         config.start().replace(),
-                        bootstrapMembers(data),
+                        mayBootstrap ? bootstrapMembers(data) : Optional.empty(),
                         config.start().first() ? Optional.of(firstWait()) : Optional.empty(),
                         discovery(data, hasReceivers)),
                 config.clusterSeed(),

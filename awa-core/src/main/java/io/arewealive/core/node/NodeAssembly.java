@@ -41,6 +41,7 @@ import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
 import io.arewealive.status.RemedyStyle;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -128,8 +129,14 @@ final class NodeAssembly {
         var active = new ControllerSetup(env, opened, running);
         active.followSnapshots();
         CoreAwa awa = createApi(opened, running, active);
+        opened.startMode().abandoned().ifPresent(directory -> reportUntilJoined(awa, directory.problem()));
         beginWork(opened, running, active, awa);
         return awa;
+    }
+
+    private void reportUntilJoined(CoreAwa awa, Problem problem) {
+        LOG.warn("node={} {}; {}", env.name(), problem.message(), problem.remedy());
+        awa.addProblemSource(() -> env.lifecycle().hasJoined() ? List.of() : List.of(problem));
     }
 
     private CoreAwa createApi(NodeResources opened, NodeRuntime running, ControllerSetup active) {

@@ -90,8 +90,9 @@ final class NodeRuntime {
                 .starting(new FirstJoin(
                         data.identity().clusterId().isPresent(), env.nanos().getAsLong()));
         RecoveredState recovered = cluster.isPresent() ? opened.log().recovered() : RecoveredState.empty();
+        boolean mayBootstrap = opened.startMode().abandoned().isEmpty();
         var machine = new NodeMachine(
-                        opened.machineSetup().setup(self, data, () -> hasReceivers.getAsBoolean()),
+                        opened.machineSetup().setup(self, data, mayBootstrap, () -> hasReceivers.getAsBoolean()),
                         cluster,
                         recovered,
                         env.random(),

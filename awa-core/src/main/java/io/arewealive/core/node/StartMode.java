@@ -49,6 +49,8 @@ final class StartMode {
     private final DataDirectory data;
     private final LongSupplier nanos;
     private final LongSupplier wallMillis;
+    private final DirectoryPointer pointer;
+    private final Optional<AbandonedDirectory> abandoned;
 
     StartMode(
             AwaProvider.Plan plan, AwaConfig config, DataDirectory data, LongSupplier nanos, LongSupplier wallMillis) {
@@ -57,6 +59,17 @@ final class StartMode {
         this.data = data;
         this.nanos = nanos;
         this.wallMillis = wallMillis;
+        this.pointer = new DirectoryPointer(plan, config);
+        String name = config.identity().name();
+        boolean mayForm = config.start().first() || config.start().bootstrapsTogether();
+        this.abandoned = mayForm && data.identity().clusterId().isEmpty()
+                ? pointer.read().map(path -> new AbandonedDirectory(name, path))
+                : Optional.empty();
+    }
+
+    /** Returns the previous data directory that keeps this node from forming a cluster. */
+    Optional<AbandonedDirectory> abandoned() {
+        return abandoned;
     }
 
     /** Returns the id of this node's cluster; empty if the node has neither bootstrapped nor joined a cluster yet. */
@@ -71,6 +84,9 @@ final class StartMode {
         }
         if (known.isEmpty()) {
             requireStartMode(plan, config, wording);
+        }
+        if (abandoned.isPresent() && config.start().first()) {
+            throw abandoned.get().refusal();
         }
         return known;
     }
@@ -140,8 +156,11 @@ final class StartMode {
         }
     }
 
-    /** Stores the settings of this startup as defaults for the next startup. */
+    /** Stores the settings and the data directory of this startup for the next startup. */
     void storeSettings(int port) {
+        if (data.identity().clusterId().isPresent()) {
+            data.path().ifPresent(pointer::write);
+        }
         Map<String, String> settings = new TreeMap<>(config.valuesForNextStart());
         if (config.identity().port().isEmpty()) {
             settings.put(LastStart.FREE_PORT, Integer.toString(port));
@@ -163,7 +182,7 @@ final class StartMode {
         return new LogWriter.IdentityStore() {
             @Override
             public void joined(UUID clusterId) {
-                data.joined(clusterId);
+                storeCluster(clusterId);
             }
 
             @Override
@@ -205,6 +224,11 @@ final class StartMode {
         };
     }
 
+    private void storeCluster(UUID clusterId) {
+        data.joined(clusterId);
+        data.path().ifPresent(pointer::write);
+    }
+
     private FileLog formCluster(Effect.FormCluster form) {
         ClusterEntry cluster = form.cluster();
         long now = wallMillis.getAsLong();
@@ -239,7 +263,7 @@ final class StartMode {
         var state = ClusterState.bootstrapSnapshot(
                 clusterId, config.clusterSeed(), FencingTokens.floorAt(wallMillis.getAsLong()));
         log.installSnapshot(new RaftEffect.PersistSnapshot(0, meta, state, true));
-        data.joined(clusterId);
+        storeCluster(clusterId);
         return new RecoveredState(founding.hardState(), 1, meta, state, List.of());
     }
 }

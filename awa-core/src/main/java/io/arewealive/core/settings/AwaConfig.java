@@ -135,8 +135,15 @@ public record AwaConfig(
      * @param directory the absolute path of the data directory; empty if nothing is stored on disk
      * @param store where the SQL database is stored
      * @param snapshots when a snapshot is due
+     * @param pointerDirectories where the node can record its default data directory, in order of preference; empty if
+     *     the data directory is configured
      */
-    public record Place(Optional<Path> directory, StoreMode store, Snapshots snapshots) {}
+    public record Place(Optional<Path> directory, StoreMode store, Snapshots snapshots, List<Path> pointerDirectories) {
+        /** Copies the list. */
+        public Place {
+            pointerDirectories = List.copyOf(pointerDirectories);
+        }
+    }
 
     /**
      * The thresholds for log snapshots. A snapshot is due as soon as either threshold is reached.

@@ -126,7 +126,8 @@ public final class ClusterSettings {
             throws ConfigException {
         return new ConfigAssembly(
                         new SettingValues(texts, problems),
-                        new Surroundings(true, () -> "", Path.of("").toAbsolutePath(), true, setting -> true))
+                        new Surroundings(
+                                true, () -> "", Path.of("").toAbsolutePath(), List.of(), true, setting -> true))
                 .assemble();
     }
 }

@@ -44,6 +44,7 @@ final class ConfigAssembly {
      * @param standalone whether the node runs in the launcher
      * @param hostName supplies the name of this machine
      * @param workingDirectory the base of relative paths
+     * @param stateDirectories the directories for files that must outlast the working directory
      * @param dataSource whether the host application provides a general-purpose {@code DataSource}
      * @param hasDataSource tests whether a {@code DataSource} is available for the setting with a given key
      */
@@ -51,11 +52,13 @@ final class ConfigAssembly {
             boolean standalone,
             Supplier<String> hostName,
             Path workingDirectory,
+            List<Path> stateDirectories,
             boolean dataSource,
             Predicate<String> hasDataSource) {
 
         Surroundings withHostName(Supplier<String> newHostName) {
-            return new Surroundings(standalone, newHostName, workingDirectory, dataSource, hasDataSource);
+            return new Surroundings(
+                    standalone, newHostName, workingDirectory, stateDirectories, dataSource, hasDataSource);
         }
     }
 
@@ -189,7 +192,8 @@ final class ConfigAssembly {
         return new Place(
                 directory,
                 values.get(Keys.STORE, Origins.DEFAULT, store(directory)),
-                new AwaConfig.Snapshots(values.get(Keys.SNAPSHOT_ENTRIES), values.get(Keys.SNAPSHOT_BYTES)));
+                new AwaConfig.Snapshots(values.get(Keys.SNAPSHOT_ENTRIES), values.get(Keys.SNAPSHOT_BYTES)),
+                values.isSet(Keys.DATA) ? List.of() : surroundings.stateDirectories());
     }
 
     private StoreMode store(Optional<Path> directory) {

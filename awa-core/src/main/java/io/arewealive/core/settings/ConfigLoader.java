@@ -33,6 +33,7 @@ public final class ConfigLoader {
                 plan.standalone(),
                 sources.hostName(),
                 sources.workingDirectory(),
+                sources.stateDirectories(),
                 plan.resource(DataSource.class).isPresent(),
                 setting -> plan.dataSource(setting).isPresent());
         PreviousStart previousStart = PreviousStart.in(new ConfigAssembly(values, surroundings).directory());

@@ -1,11 +1,16 @@
 package io.arewealive.core.settings.sources;
 
 import io.arewealive.core.security.OwnName;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The sources of settings other than the builder.
@@ -39,6 +44,26 @@ public record Sources(
                 Path.of("").toAbsolutePath(),
                 Path.of("/etc/awa"),
                 OwnName.lazily());
+    }
+
+    /**
+     * Returns the directories for files that must outlast the working directory, in order of preference. The temporary
+     * directory serves users without a writable home directory.
+     */
+    public List<Path> stateDirectories() {
+        Optional<Path> ofUser = directoryIn("user.home").map(home -> home.resolve(".local/state/awa"));
+        return Stream.concat(ofUser.stream(), directoryIn("java.io.tmpdir").stream())
+                .toList();
+    }
+
+    private Optional<Path> directoryIn(String property) {
+        try {
+            return Optional.ofNullable(systemProperties.get(property))
+                    .map(Path::of)
+                    .filter(path -> path.isAbsolute() && Files.isDirectory(path));
+        } catch (InvalidPathException e) {
+            return Optional.empty(); // the locale of this process cannot encode the name
+        }
     }
 
     private static Map<String, String> systemPropertiesOfJvm() {
