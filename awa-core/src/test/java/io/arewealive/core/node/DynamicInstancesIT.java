@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -248,12 +249,10 @@ class DynamicInstancesIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void experimentWithAnEmptyDatabaseDoesNotOverwriteTheSharedOne(boolean usesDefaultDirectory) {
-        var empty = new JdbcDataSource();
-        empty.setUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
         Path directory = home.resolve(usesDefaultDirectory ? "awa-data/orders/laptop" : "laptop");
         Awa first = setOwnerAndClose(withDatabase("laptop").data(directory), "first");
         setOwnerAndClose(withDatabase("server"), "server");
-        setOwnerAndClose(withDatabase("laptop").data(directory).database(empty), "experiment");
+        setOwnerAndClose(withDatabase("laptop").data(directory).database(emptyDatabase()), "experiment");
 
         try (Awa laptop = start(withDatabase("laptop").data(directory))) {
             if (usesDefaultDirectory) {
@@ -268,6 +267,53 @@ class DynamicInstancesIT {
         Awa fresh = start(withDatabase("fresh"));
         awaitVoters(fresh);
         assertEquals(Optional.of("server"), fresh.keyValue().getText("owner"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void experimentIsKeptOutAlthoughNobodyWroteInBetween(boolean usesDefaultDirectory) {
+        Path directory = home.resolve(usesDefaultDirectory ? "awa-data/orders/laptop" : "laptop");
+        Awa first = setOwnerAndClose(withDatabase("laptop").data(directory), "first");
+        setOwnerAndClose(withDatabase("laptop").data(directory).database(emptyDatabase()), "experiment");
+
+        try (Awa laptop = start(withDatabase("laptop").data(directory))) {
+            if (usesDefaultDirectory) {
+                awaitVoters(laptop);
+                assertTrue(Files.exists(home.resolve("awa-data/.former/" + first.id() + "/lineage")));
+            } else {
+                awaiting().until(() -> laptop.status().problems().toString().contains("would overwrite writes"));
+            }
+        }
+
+        Awa fresh = start(withDatabase("fresh"));
+        awaitVoters(fresh);
+        assertEquals(Optional.of("first"), fresh.keyValue().getText("owner"));
+    }
+
+    @Test
+    void directoryThatWasSetAsideCanBeAdopted() throws IOException, SQLException {
+        Path directory = home.resolve("awa-data/orders/laptop");
+        Awa first = setOwnerAndClose(withDatabase("laptop").data(directory), "first");
+        setOwnerAndClose(withDatabase("laptop").data(directory).database(emptyDatabase()), "moved");
+        setOwnerAndClose(withDatabase("laptop").data(directory), "discarded");
+
+        Files.move(directory, home.resolve("discarded"));
+        Files.move(home.resolve("awa-data/.former/" + first.id()), directory);
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("DELETE FROM awa_discovery WHERE cluster_name IN ('orders', 'orders/log')");
+        }
+        Awa laptop = start(withDatabase("laptop").data(directory));
+
+        awaitVoters(laptop);
+        assertEquals(first.id(), laptop.id());
+        assertEquals(Optional.of("moved"), laptop.keyValue().getText("owner"));
+    }
+
+    private static JdbcDataSource emptyDatabase() {
+        var empty = new JdbcDataSource();
+        empty.setUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        return empty;
     }
 
     private Awa setOwnerAndClose(AwaBuilder builder, String owner) {

@@ -82,6 +82,79 @@ class DatabaseLineageTest {
         assertEquals(List.of(), shared.storedKeys(List.of("experiment0")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 5, true", "1, 5, false", "1, 1000, true", "1, 1000, false", "10, 1000, true"})
+    void experimentStaysOutAlthoughNobodyWroteInBetween(int databases, int snapshotEntries, boolean stopsCleanly) {
+        cluster.snapshots = NodeSetup.Snapshots.every(snapshotEntries);
+        form(1);
+        if (stopsCleanly) {
+            cluster.stop(1);
+        } else {
+            cluster.kill(1);
+        }
+        for (int i = 0; i < databases; i++) {
+            shared.another().boot(1);
+            cluster.settle(LONG, 1);
+            experiment(1);
+            cluster.stop(1);
+        }
+
+        assertStaysOut(1);
+        assertTrue(problems(1).contains("delete the rows of awa_discovery"), cluster::describe);
+        assertEquals(written, shared.storedKeys(written));
+    }
+
+    @Test
+    void compactedDirectoryThatWasContinuedWithACopyStaysOut() {
+        cluster.snapshots = NodeSetup.Snapshots.every(1_000);
+        form(1);
+        cluster.stop(1);
+        SimDatabase local = shared.copy();
+        add(2);
+        write(2);
+        cluster.stop(2);
+        cluster.run(LONG);
+        local.boot(1);
+        cluster.settle(LONG, 1);
+        IntStream.range(0, 5).forEach(i -> experiment(1));
+        cluster.run(SOON);
+        cluster.snapshots = NodeSetup.Snapshots.every(5);
+        restart(1, local);
+        cluster.settle(LONG, 1);
+        experiment(1);
+        cluster.stop(1);
+
+        assertStaysOut(1);
+        assertEquals(written, shared.storedKeys(written));
+    }
+
+    @Test
+    void directoriesOfAMovedClusterStayOutOfThePreviousDatabase() {
+        form(1, 2, 3);
+        SimDatabase next = shared.another();
+        cluster.stop(1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(next::boot);
+        cluster.settle(LONG, 1, 2, 3);
+        experiment(1);
+        cluster.stop(1, 2, 3);
+
+        assertStaysOut(1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void abandonedRollingMoveLosesNothing(Lifetime chosen) {
+        lifetime = chosen;
+        form(1, 2, 3);
+        restart(1, shared.another());
+        cluster.run(LONG);
+        write(3);
+
+        restart(1, shared);
+
+        assertIntact(shared, 1, 2, 3);
+    }
+
     @Test
     void emptyingTheTableLetsARefusedDirectoryIn() {
         directoryThatWasContinuedElsewhereStaysOut("empty", false);
@@ -194,7 +267,7 @@ class DatabaseLineageTest {
 
     @ParameterizedTest
     @EnumSource
-    void rollingChangeOfTheUrlAndItsReversalLoseNothing(Lifetime chosen) {
+    void rollingChangeOfTheUrlAndItsReversalIntoTheEmptiedTableLoseNothing(Lifetime chosen) {
         lifetime = chosen;
         form(1, 2, 3);
         SimDatabase next = shared.another();
@@ -209,6 +282,7 @@ class DatabaseLineageTest {
         assertIntact(next, 1, 2, 3);
         assertTrue(cluster.host(1).logLines.toString().contains("copies its data directory into the database"));
 
+        shared.load(shared.another());
         for (int number = 1; number <= 3; number++) {
             write(3);
             restart(number, shared);
@@ -271,15 +345,51 @@ class DatabaseLineageTest {
     }
 
     @Test
-    void directoryWinsOverADumpFromBeforeTheTableWasEmptied() {
+    void directoriesWinOverADumpFromBeforeTheyRefilledTheTableWhileRunning() {
+        form(1, 2, 3);
+        SimDatabase dump = shared.copy();
+        write(1);
+        shared.load(shared.another());
+        cluster.run(LONG);
+        cluster.stop(1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(shared::boot);
+        cluster.settle(LONG, 1, 2, 3);
+        write(1);
+        cluster.stop(1, 2, 3);
+
+        shared.load(dump);
+        IntStream.of(1, 2, 3).forEach(shared::boot);
+
+        assertIntact(shared, 1, 2, 3);
+    }
+
+    @Test
+    void directoryThatStartedOnAnEmptiedTableStaysOutOfAnEarlierDump() {
         form(1);
         SimDatabase dump = shared.copy();
         write(1);
         cluster.stop(1);
         shared.load(shared.another());
         shared.boot(1);
-        cluster.settle(LONG, 1);
-        write(1);
+        assertIntact(shared, 1);
+        experiment(1);
+        cluster.stop(1);
+
+        shared.load(dump);
+
+        assertStaysOut(1);
+    }
+
+    @Test
+    void directoryWinsOverADumpFromManyRestartsAgo() {
+        form(1);
+        SimDatabase dump = shared.copy();
+        for (int i = 0; i < 12; i++) {
+            restart(1, shared);
+            cluster.settle(LONG, 1);
+            cluster.run(SOON);
+            write(1);
+        }
         cluster.stop(1);
 
         shared.load(dump);
@@ -407,6 +517,21 @@ class DatabaseLineageTest {
         cluster.settle(SOON, numbers);
         assertEquals(written, database.storedKeys(written), cluster::describe);
         IntStream.of(numbers).forEach(number -> assertTrue(written.stream().allMatch(key -> has(number, key))));
+    }
+
+    /** Starts stopped nodes with the shared database, and checks that they leave its table unchanged. */
+    private void assertStaysOut(int... numbers) {
+        cluster.run(SOON);
+        var rows = Map.copyOf(shared.rows);
+
+        IntStream.of(numbers).forEach(shared::boot);
+        cluster.run(LONG);
+
+        for (int number : numbers) {
+            assertTrue(problems(number).contains("would overwrite writes in this database"), cluster::describe);
+        }
+        assertEquals(rows, shared.rows);
+        assertEquals(List.of(), shared.storedKeys(List.of("experiment0")));
     }
 
     private boolean has(int number, String key) {
