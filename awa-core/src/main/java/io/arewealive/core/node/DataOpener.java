@@ -39,8 +39,7 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
      *
      * <ul>
      *   <li>The directory and the database belong to different clusters.
-     *   <li>The database has writes that the directory lacks, and the directory's log was continued with a different
-     *       database.
+     *   <li>The directory's log was continued with a different database, or conflicts with the database's log.
      * </ul>
      *
      * <p>Any other node keeps its directory in these cases. The state machine then detects the mismatch and keeps the
@@ -75,17 +74,21 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
         return replace(
                 data,
                 replaceable.get(),
-                "the database has writes that the data directory lacks, and the directory was continued with another database or a copy");
+                "the data directory was continued with another database or a copy, and would overwrite writes in this database");
     }
 
     private Opened replace(DataDirectory data, DefaultDirectory directory, String reason) {
         try {
             data.close();
             LOG.warn(
-                    "node={} {}; this node joins the database's cluster, and its old data is in {}",
+                    "node={} {}; this node joins the database's cluster, and its old data is in {}; to adopt the old"
+                            + " data and discard the database's data instead, stop this node, replace {} with the old"
+                            + " directory, {}",
                     config.identity().name(),
                     reason,
-                    directory.setAside(data.identity().node()));
+                    directory.setAside(data.identity().node()),
+                    directory.path(),
+                    DirectoryFit.adoptionSteps(config.identity().cluster()));
         } catch (IOException e) {
             throw new StartException(
                     StartException.Reason.DATA_NOT_WRITABLE,

@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * Whether a data directory may be used with a discovery table of the same cluster. A directory may always fill an empty
- * table. It may replace the log in the table only if the directory contains all writes of that log.
+ * table. It may replace the log in the table only if the directory contains all writes of that log, and was not
+ * continued with another table.
  */
 public enum DirectoryFit {
     /** The directory and the table have the same history, as far as that can be determined. */
@@ -14,7 +15,7 @@ public enum DirectoryFit {
      * conflict.
      */
     STALE,
-    /** The directory's log was continued elsewhere, so using the directory would destroy writes in the table. */
+    /** The directory's log was continued elsewhere, so using the directory would overwrite data in the table. */
     FOREIGN;
 
     /** Compares the log and the lineage of a directory with the table. */
@@ -37,9 +38,18 @@ public enum DirectoryFit {
         boolean isOtherTable = lineage.isPresent()
                 && table.lineage().isPresent()
                 && lineage.get().mark() != table.lineage().get().mark();
-        boolean isUnchangedSinceDeparture =
-                departure.isPresent() && !stored.get().end().isAfter(departure.get());
-        return !isOtherTable || isUnchangedSinceDeparture || own.contains(stored.get()) ? FITS : FOREIGN;
+        // Continuing a log with another table takes an election, and therefore a term that this table has never held.
+        boolean wasContinuedElsewhere = isOtherTable
+                && isInLaterTerm(own.end(), stored.get().end())
+                && departure.map(left -> isInLaterTerm(own.end(), left)).orElse(true);
+        return wasContinuedElsewhere ? FOREIGN : FITS;
+    }
+
+    /** Returns the steps that replace a cluster's data in the database with the data of a refused directory. */
+    public static String adoptionSteps(String cluster) {
+        return "stop all instances, move away the other data directories that were last used with this database,"
+                + " delete the rows of awa_discovery whose cluster_name is '" + cluster + "' or '" + cluster
+                + "/log', and start this node first";
     }
 
     /**
@@ -51,19 +61,29 @@ public enum DirectoryFit {
         if (stored.lacksCommitOf(own)) {
             return departure.isPresent() ? FOREIGN : STALE;
         }
-        boolean wasContinuedElsewhere = departure.isPresent() && own.end().isAfter(departure.get());
-        return wasContinuedElsewhere && !stored.contains(own) ? STALE : FITS;
+        boolean wasContinuedElsewhere = departure.isPresent() && isInLaterTerm(own.end(), departure.get());
+        return wasContinuedElsewhere && !stored.contains(own) ? FOREIGN : FITS;
+    }
+
+    private static boolean isInLaterTerm(LogPosition one, LogPosition other) {
+        return one.isAfter(other) && (one.term() != other.term() || !one.epoch().equals(other.epoch()));
     }
 
     /**
      * Returns true if the directory lacks a committed entry of the table's log. This detects a directory that was used
-     * with a copy of the table. The {@link Lineage} cannot reveal that case, because a copy has the same
-     * {@linkplain Lineage#mark mark} as its original.
+     * with a copy of the table. The {@linkplain Lineage#mark mark} cannot reveal that case, because a copy has the same
+     * mark as its original.
      */
     private static boolean lacksCommit(LogOutline own, Optional<Lineage> lineage, LogOutline stored) {
         Optional<LogOutline> sameEpoch = own.epoch().equals(stored.epoch())
                 ? Optional.of(own)
                 : lineage.flatMap(known -> known.endOf(stored.epoch())).map(LogOutline::endingAt);
-        return sameEpoch.isPresent() && sameEpoch.get().lacksCommitOf(stored);
+        if (sameEpoch.isPresent() && sameEpoch.get().lacksCommitOf(stored)) {
+            return true;
+        }
+        // The term bounds decide only if the log itself cannot, because they may describe entries that were replaced.
+        return !own.contains(stored)
+                && lineage.isPresent()
+                && lineage.get().termBounds().stream().anyMatch(stored::contradicts);
     }
 }

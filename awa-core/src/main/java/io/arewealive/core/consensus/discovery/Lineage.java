@@ -21,14 +21,20 @@ import java.util.stream.Stream;
  *     replica has the same mark as the original table
  * @param departures the other tables that held this log before
  * @param epochEnds for each earlier epoch, the last log entry that the next epoch took over
+ * @param termBounds the committed entries with which the terms of a directory's log began and ended, latest first. They
+ *     keep the log comparable after it has been compacted. Empty in the table's row
  */
-public record Lineage(long mark, List<Departure> departures, List<LogPosition> epochEnds) {
+public record Lineage(
+        long mark, List<Departure> departures, List<LogPosition> epochEnds, List<LogPosition> termBounds) {
 
     /** The key of the lineage row in the discovery table. */
     public static final String KEY = "lineage";
 
-    /** The length limit of each list, which keeps the row below 2,000 characters. The oldest items are dropped. */
+    /** The length limit of the row's lists, which keeps it below 2,000 characters. The oldest items are dropped. */
     private static final int MAX_ITEMS = 8;
+
+    /** Two bounds for each term. The limit keeps the directory's file below 32 KiB. */
+    private static final int MAX_TERM_BOUNDS = 256;
 
     /**
      * Records that the log ended at {@code position} when it was moved out of the table that {@code mark} identifies.
@@ -40,11 +46,16 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
         departures =
                 latest(departures.stream().filter(each -> each.mark() != mark), Departure::mark, Departure::position);
         epochEnds = latest(epochEnds.stream(), LogPosition::epoch, Function.identity());
+        termBounds = termBounds.stream()
+                .distinct()
+                .sorted(LogPosition.ORDER.reversed())
+                .limit(MAX_TERM_BOUNDS)
+                .toList();
     }
 
     /** Creates the lineage of a table without a history. */
     public Lineage(long mark) {
-        this(mark, List.of(), List.of());
+        this(mark, List.of(), List.of(), List.of());
     }
 
     private static <T> List<T> latest(Stream<T> items, Function<T, ?> key, Function<T, LogPosition> position) {
@@ -73,7 +84,8 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
         return new Lineage(
                 mark,
                 all,
-                Stream.concat(epochEnds.stream(), origin.epochEnds.stream()).toList());
+                Stream.concat(epochEnds.stream(), origin.epochEnds.stream()).toList(),
+                termBounds);
     }
 
     /** Returns a copy that records the position at which the previous epoch's log ended when a new epoch began. */
@@ -81,12 +93,35 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
         return new Lineage(
                 mark,
                 departures,
-                Stream.concat(epochEnds.stream(), Stream.of(end)).toList());
+                Stream.concat(epochEnds.stream(), Stream.of(end)).toList(),
+                termBounds);
     }
 
+    /** Returns a copy with the given term bounds. */
+    public Lineage withTermBounds(List<LogPosition> bounds) {
+        return new Lineage(mark, departures, epochEnds, bounds);
+    }
+
+    /** Returns a copy that also has the bounds of the terms that a directory's log has committed since. */
+    public Lineage withTermsOf(LogOutline log) {
+        List<LogPosition> bounds = new ArrayList<>(termBounds);
+        bounds.addAll(log.termBoundsAfter(termBounds.stream().findFirst()));
+        return withTermBounds(bounds);
+    }
+
+    /**
+     * Returns the position at which this log left the given table; empty if it is not known to have been there. If the
+     * table has taken the log back since, as after a restore with running instances, that later position counts.
+     */
     Optional<LogPosition> departureFrom(Lineage table) {
+        Optional<LogPosition> back = table.departureOf(mark);
+        return departureOf(table.mark)
+                .map(left -> back.filter(position -> position.isAfter(left)).orElse(left));
+    }
+
+    private Optional<LogPosition> departureOf(long tableMark) {
         return departures.stream()
-                .filter(each -> each.mark() == table.mark)
+                .filter(each -> each.mark() == tableMark)
                 .map(Departure::position)
                 .findFirst();
     }
@@ -104,6 +139,10 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
         }
         values.add(epochEnds.size());
         epochEnds.forEach(end -> values.addAll(valuesOf(end)));
+        if (!termBounds.isEmpty()) {
+            values.add(termBounds.size());
+            termBounds.forEach(bound -> values.addAll(valuesOf(bound)));
+        }
         return DiscoveryRow.contentOf(values.toArray());
     }
 
@@ -123,12 +162,18 @@ public record Lineage(long mark, List<Departure> departures, List<LogPosition> e
             for (int left = Integer.parseInt(values.next()); left > 0; left--) {
                 departures.add(new Departure(Long.parseLong(values.next()), readPosition(values)));
             }
-            List<LogPosition> epochEnds = new ArrayList<>();
-            for (int left = Integer.parseInt(values.next()); left > 0; left--) {
-                epochEnds.add(readPosition(values));
-            }
-            return new Lineage(mark, departures, epochEnds);
+            List<LogPosition> epochEnds = readPositions(values);
+            List<LogPosition> termBounds = values.hasNext() ? readPositions(values) : List.of();
+            return new Lineage(mark, departures, epochEnds, termBounds);
         });
+    }
+
+    private static List<LogPosition> readPositions(Iterator<String> values) {
+        List<LogPosition> positions = new ArrayList<>();
+        for (int left = Integer.parseInt(values.next()); left > 0; left--) {
+            positions.add(readPosition(values));
+        }
+        return positions;
     }
 
     private static LogPosition readPosition(Iterator<String> values) {

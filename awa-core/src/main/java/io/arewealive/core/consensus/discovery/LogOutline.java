@@ -5,7 +5,9 @@ import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.LogBlock;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.raft.StoredLog;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -50,7 +52,7 @@ public record LogOutline(Epoch epoch, long baseIndex, long commit, long lastInde
 
     /** Returns the position of the last entry. */
     public LogPosition end() {
-        return new LogPosition(epoch, lastIndex, maxTermAt(lastIndex));
+        return positionAt(lastIndex);
     }
 
     /** Returns true if the other log is provably a prefix of this log. */
@@ -66,6 +68,40 @@ public record LogOutline(Epoch epoch, long baseIndex, long commit, long lastInde
         return index > lastIndex
                 || (index >= baseIndex && maxTermAt(index) > other.maxTermAt(index))
                 || (index >= other.baseIndex && other.maxTermAt(index) > maxTermAt(index));
+    }
+
+    /** Returns true if the committed entries of this log rule out the given entry. */
+    boolean contradicts(LogPosition entry) {
+        if (!epoch.equals(entry.epoch())) {
+            return false;
+        }
+        long index = Math.min(entry.index(), commit);
+        return (index == entry.index() && maxTermAt(index) < entry.term())
+                || (index >= baseIndex && maxTermAt(index) > entry.term());
+    }
+
+    /**
+     * Returns the committed entries on both sides of each change of term that follows a known entry. If the change has
+     * been compacted, the oldest remaining position stands in for it.
+     */
+    List<LogPosition> termBoundsAfter(Optional<LogPosition> known) {
+        long knownTerm = known.filter(entry -> entry.epoch().equals(epoch))
+                .map(LogPosition::term)
+                .orElse(0L);
+        List<LogPosition> bounds = new ArrayList<>();
+        for (long index = commit; index >= baseIndex && maxTermAt(index) > knownTerm; index--) {
+            if (index == baseIndex) {
+                bounds.add(positionAt(index));
+            } else if (maxTermAt(index - 1) != maxTermAt(index)) {
+                bounds.add(positionAt(index));
+                bounds.add(positionAt(index - 1));
+            }
+        }
+        return bounds;
+    }
+
+    private LogPosition positionAt(long index) {
+        return new LogPosition(epoch, index, maxTermAt(index));
     }
 
     /** Returns the term of an entry, or an upper bound if the entry has been compacted. */

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.formation;
 
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
+import io.arewealive.core.consensus.discovery.DirectoryFit;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.DiscoveryView;
 import io.arewealive.core.consensus.discovery.FormationRules;
@@ -475,7 +476,8 @@ public final class DatabaseDiscovery implements MachinePart {
                     Severity.CRITICAL,
                     "its data directory was continued with another database, and would overwrite writes in this database",
                     "check the database URL; to join this database's cluster, move the data directory away and restart this node;"
-                            + " to keep this directory's data instead, see \"foreign-cluster\" in docs/troubleshooting.md");
+                            + " to adopt this directory and discard the database's data instead, "
+                            + DirectoryFit.adoptionSteps(context.setup().cluster()));
         }
         if (entries.isForeign()) {
             return fenced(

@@ -14,6 +14,7 @@ import io.arewealive.core.consensus.machine.replication.Replication;
 import io.arewealive.core.consensus.raft.LogHead;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.status.Severity;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -91,7 +92,7 @@ final class DirectoryLineage {
         if (state != State.REGISTERED) {
             check(onMove);
         } else if (view.lineage().isPresent()) {
-            store(wanted());
+            store(withOwnTerms(wanted()));
         }
     }
 
@@ -100,6 +101,12 @@ final class DirectoryLineage {
             context.discovery().setSilent(isForeign());
             context.changes().tableChanged(); // passes the addresses of the peers to the channel
         }
+    }
+
+    /** Adds the term bounds of this directory's log. New bounds are taken only from a log that follows a leader. */
+    private Lineage withOwnTerms(Lineage table) {
+        Lineage known = table.withTermBounds(own.map(Lineage::termBounds).orElse(List.of()));
+        return context.isSynced() && !replication.isPaused() ? known.withTermsOf(ownLog()) : known;
     }
 
     private void store(Lineage next) {
@@ -167,12 +174,19 @@ final class DirectoryLineage {
     }
 
     /**
-     * Returns the {@linkplain Lineage#mark mark} for a table that has no lineage row. A table that has a log but no
-     * lineage was written by an earlier version. It is probably a restored dump of the table that this data directory
-     * last used, and therefore gets the directory's mark. Any other table gets a random mark.
+     * Returns the {@linkplain Lineage#mark mark} for a table that has no lineage row. The table gets the directory's
+     * mark if it is probably the table that the directory last used:
+     *
+     * <ul>
+     *   <li>This process has registered in the table before, so the table was emptied since.
+     *   <li>The table has a log, so it is a restored dump that an earlier version has written.
+     * </ul>
+     *
+     * <p>Any other table gets a random mark.
      */
     private long markForTable() {
-        return own.isPresent() && view.hasLog() ? own.get().mark() : random.nextLong();
+        boolean isSameTable = state == State.REGISTERED || view.hasLog();
+        return own.isPresent() && isSameTable ? own.get().mark() : random.nextLong();
     }
 
     private boolean isBehind() {
