@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.bootstrap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.step.BootstrapMessage;
 import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.node.NodeId;
 import io.arewealive.testkit.Effort;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,48 @@ class BootstrapConsensusTest {
 
         assertEquals(Set.of(), simulation.clusters());
         assertTrue(simulation.describe().contains(progress), simulation.describe());
+    }
+
+    @Test
+    void instancesBehindOneNameWaitOneMinuteForAddressesThatDoNotAnswer() {
+        var simulation = new BootstrapSimulation(1, 7, false).expecting(3, 7);
+        simulation.isolate(3);
+        simulation.startAll();
+
+        simulation.run(Duration.ofSeconds(59));
+        assertEquals(Set.of(), simulation.clusters());
+        String status = simulation.describe();
+        assertTrue(status.contains("for an answer from n0:7800 (orders.test:7800), n1:7800"), status);
+
+        simulation.run(Duration.ofSeconds(15));
+        assertEquals(1, simulation.clusters().size(), simulation.describe());
+    }
+
+    /** A pod refuses connections from the time when it has an address until its application has started. */
+    @ParameterizedTest
+    @CsvSource({"3, 0", "5, 2"})
+    void statefulSetDoesNotWaitForPodsThatAreStillStarting(int replicas, int starting) {
+        var simulation = new BootstrapSimulation(1, replicas, false).expecting(3, replicas);
+        simulation.startAllBut(starting);
+
+        simulation.run(Duration.ofSeconds(15));
+
+        assertEquals(1, simulation.clusters().size(), simulation.describe());
+    }
+
+    /** The proposer may have waited long ago, or may run a release that does not wait. */
+    @Test
+    void nodeMakesNoPromiseWhileItWaitsForAnAddress() {
+        var members = new BootstrapMembers(List.of("a:7800", "b:7800", "c:7800"), BootstrapPromise.NONE);
+        var consensus = new BootstrapConsensus(new NodeId(new UUID(0, 1)), members, new SplittableRandom(1), 0);
+        consensus.setOwnAddresses(Set.of("a:7800"));
+        var proposer = new NodeId(new UUID(0, 2));
+        var prepare = new BootstrapMessage.Prepare(new BootstrapPromise.Ballot(1, proposer));
+        var message = new BootstrapMessage(members.list(), 1, prepare);
+        long minute = Duration.ofMinutes(1).toNanos();
+
+        assertEquals(List.of(), consensus.received(proposer, message, minute - 1));
+        assertEquals(1, consensus.received(proposer, message, minute).size());
     }
 
     @Test

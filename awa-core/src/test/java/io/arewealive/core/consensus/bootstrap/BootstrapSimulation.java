@@ -36,6 +36,7 @@ final class BootstrapSimulation {
     private final Map<NodeId, Member> members = new LinkedHashMap<>();
     private final PriorityQueue<TimedAction> queue = new PriorityQueue<>();
     private final Set<Long> cuts = new HashSet<>();
+    private final Set<NodeId> isolated = new HashSet<>();
     private final List<String> places = new ArrayList<>();
     private final Set<UUID> clusters = new TreeSet<>();
     private final Set<NodeId> bootstrapNodes = new TreeSet<>();
@@ -123,6 +124,11 @@ final class BootstrapSimulation {
         cuts.clear();
         lossPercent = 0;
         faulty = false;
+    }
+
+    /** Drops all packets between the first nodes and the remaining nodes. Call before any node starts. */
+    void isolate(int count) {
+        members.keySet().stream().limit(count).forEach(isolated::add);
     }
 
     void startAll() {
@@ -262,8 +268,13 @@ final class BootstrapSimulation {
         Set<NodeId> reachable = new TreeSet<>();
         members.values().stream()
                 .filter(other -> other != m && other.isUp() && !cuts.contains(pair(m.id, other.id)))
+                .filter(other -> !arePartitioned(m, other))
                 .forEach(other -> reachable.add(other.id));
         return reachable;
+    }
+
+    private boolean arePartitioned(Member one, Member other) {
+        return isolated.contains(one.id) != isolated.contains(other.id);
     }
 
     private void execute(Member m, List<Effect> effects) {
