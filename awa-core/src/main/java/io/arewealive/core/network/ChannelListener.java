@@ -30,6 +30,12 @@ public interface ChannelListener {
     default void nameResolved(String address, int hosts) {}
 
     /**
+     * Called with the addresses of a configured peer that neither refuse connections nor have answered as a node
+     * without a cluster. Called only while this node belongs to no cluster.
+     */
+    default void unansweredAddressesChanged(String peer, Set<String> addresses) {}
+
+    /**
      * Called when a member of a cluster has contacted this node from {@code host:port}, while this node belongs to no
      * cluster.
      */

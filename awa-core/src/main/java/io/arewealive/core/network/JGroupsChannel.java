@@ -302,6 +302,9 @@ public final class JGroupsChannel implements Channel {
             if (named) {
                 reportView();
             }
+            if (!hasCluster()) {
+                link.answered(from, !frame.clusterId().equals(NO_CLUSTER));
+            }
             if (!hasCluster() && !frame.clusterId().equals(NO_CLUSTER) && link.isReachable(from)) {
                 listener.clusterFound(link.describeAddress(from));
                 listener.memberReached(frame.from());
@@ -383,6 +386,13 @@ public final class JGroupsChannel implements Channel {
         @Override
         public void nameResolved(String address, int hosts) {
             listener.nameResolved(address, hosts);
+        }
+
+        @Override
+        public void unansweredAddressesChanged(String peer, Set<String> addresses) {
+            if (!hasCluster()) {
+                listener.unansweredAddressesChanged(peer, addresses);
+            }
         }
 
         @Override

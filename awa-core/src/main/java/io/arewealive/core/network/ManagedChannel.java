@@ -14,6 +14,7 @@ import io.arewealive.core.network.peers.PeerAddress;
 import io.arewealive.core.network.peers.PeerDiscovery;
 import io.arewealive.core.network.peers.SuspicionProtocol;
 import io.arewealive.core.network.peers.TableRoutes;
+import io.arewealive.core.network.peers.UnansweredAddresses;
 import io.arewealive.core.network.peers.UnknownNames;
 import io.arewealive.core.network.peers.ViewMode;
 import io.arewealive.core.network.peers.ViewSwitch;
@@ -46,6 +47,7 @@ import java.util.random.RandomGenerator;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
+import org.jgroups.PhysicalAddress;
 import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.protocols.Discovery;
@@ -72,6 +74,7 @@ final class ManagedChannel implements FrameLink {
     private final TableRoutes routes;
     private final TP transport;
     private final Discovery discovery;
+    private final Optional<UnansweredAddresses> unansweredAddresses;
     private final SuspicionProtocol suspicion;
     private final CancellableGms membership = new CancellableGms();
     private final JoiningChannel channel;
@@ -99,7 +102,15 @@ final class ManagedChannel implements FrameLink {
                     new TcpTransport(listener, threads, policy, options.keys(), routes, viewMode, peers::unreachable);
             peers.setOwnAddresses(tcp::isSelf);
             peers.setConnectedAddresses(tcp::isConnectedTo);
-            tcp.onConnect(peers::connected);
+            List<PeerAddress> configured =
+                    options.peers().stream().map(PeerAddress::parse).toList();
+            UnansweredAddresses unanswered = new UnansweredAddresses(
+                    configured, tcp::isSelf, tcp::isOwnFamily, listener::unansweredAddressesChanged);
+            tcp.onConnect(address -> {
+                unanswered.connected(address);
+                peers.connected(address);
+            });
+            tcp.onSendFailure(unanswered::failed);
             peers.onMissingNode(tcp::wakeTimerIfSenior);
             peers.onDiscoveryRequest(listener::discoveryRequested);
             OwnAddresses own =
@@ -107,6 +118,7 @@ final class ManagedChannel implements FrameLink {
             UnknownNames unknown = new UnknownNames(listener::unresolvedNamesChanged);
             HostCounts hostCounts = new HostCounts(listener::nameResolved);
             peers.onResolution((peer, addresses) -> {
+                unanswered.resolved(peer, addresses);
                 own.resolved(peer, addresses);
                 unknown.resolved(peer, addresses);
                 hostCounts.resolved(peer, addresses);
@@ -115,6 +127,7 @@ final class ManagedChannel implements FrameLink {
                     new DuplicateNodes(tcp::isConnected, tcp::describeAddress), why -> keptOut(why, listener));
             transport = tcp;
             discovery = peers;
+            unansweredAddresses = Optional.of(unanswered);
             suspicion = new SuspicionProtocol(options.timing().resuspect(), tcp::isGone, viewMode);
         } else {
             LoopbackTransport loopback = new LoopbackTransport(policy);
@@ -122,6 +135,7 @@ final class ManagedChannel implements FrameLink {
                     new DuplicateNodes(loopback::isOpen, String::valueOf), why -> keptOut(why, listener));
             transport = loopback;
             discovery = new SHARED_LOOPBACK_PING();
+            unansweredAddresses = Optional.empty();
             suspicion = new SuspicionProtocol(
                     options.timing().resuspect(), (previous, latest) -> !loopback.isOpen(previous), viewMode);
         }
@@ -229,6 +243,13 @@ final class ManagedChannel implements FrameLink {
     public void send(Address to, byte[] frame) {
         if (!closed) {
             frames.send(to, frame);
+        }
+    }
+
+    @Override
+    public void answered(Address sender, boolean hasCluster) {
+        if (transport.down(new Event(Event.GET_PHYSICAL_ADDRESS, sender)) instanceof PhysicalAddress address) {
+            unansweredAddresses.ifPresent(each -> each.answered(address, hasCluster));
         }
     }
 

@@ -101,6 +101,11 @@ public final class MessageReceiver implements ChannelListener {
     }
 
     @Override
+    public void unansweredAddressesChanged(String peer, Set<String> addresses) {
+        mailbox.result(new Input.UnansweredAddresses(peer, addresses));
+    }
+
+    @Override
     public void clusterFound(String place) {
         mailbox.offerMinor(new Input.ClusterFound(place));
     }

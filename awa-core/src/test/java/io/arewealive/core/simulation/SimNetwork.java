@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The network of a {@link LocalCluster}: connections, partitions, delayed and lost messages, and JGroups views. */
 public final class SimNetwork {
@@ -24,6 +26,9 @@ public final class SimNetwork {
     private static final long CLOSE_DELAY_NANOS = 600_000;
 
     private static final UUID NO_CLUSTER = new UUID(0, 0);
+
+    /** The address of a host in a seed list. Other names cannot be resolved. */
+    private static final Pattern SEED = Pattern.compile("n(\\d+)(?::\\d+)?");
 
     private final LocalCluster cluster;
     private final SimTimeline timeline;
@@ -127,8 +132,23 @@ public final class SimNetwork {
                 timeline.post(host.id, new Input.ViewChanged(members));
                 if (host.clusterId.isEmpty()) {
                     reachSuspendedSeed(host);
+                    cluster.bootstrapMembers.forEach(entry -> contactSeed(host, entry));
                 }
             }
+        }
+    }
+
+    /** Tells a node without a cluster whether a cluster may exist at an entry of its list. A host without a process refuses connections. */
+    private void contactSeed(SimHost newcomer, String entry) {
+        Matcher name = SEED.matcher(entry);
+        if (name.matches()) {
+            NodeId id = LocalCluster.id(Integer.parseInt(name.group(1)));
+            SimHost seed = cluster.hosts.get(id);
+            boolean isCut = !connected(newcomer.id, id) || !connected(id, newcomer.id);
+            boolean isOff = seed != null && seed.isOff;
+            boolean isMember = seed != null && seed.isUp() && seed.clusterId.isPresent();
+            Set<String> unanswered = isCut || isOff || isMember ? Set.of(entry) : Set.of();
+            timeline.post(newcomer.id, new Input.UnansweredAddresses(entry, unanswered));
         }
     }
 

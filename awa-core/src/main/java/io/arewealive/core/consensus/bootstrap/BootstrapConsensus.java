@@ -47,6 +47,10 @@ import java.util.stream.Stream;
  * belong to positions in the list, not to nodes: a position that two nodes claim counts for neither. If the chosen node
  * is permanently lost before others have joined, no other node may replace it; {@link #waitsFor} then returns it.
  *
+ * <p>Paxos cannot protect a cluster that was formed from a shorter list, because the added nodes may be a majority by
+ * themselves. A node therefore neither proposes nor votes while it waits for an address at which such a cluster may be
+ * running; see {@link AddressWait}.
+ *
  * <p>If an expected number of nodes is configured for a DNS name, each node has its own vote. The quorum is then the
  * expected number, or more than half of the name's hosts if that is greater. Any two quorums overlap, unless twice the
  * expected number of nodes are running and the name resolves to only some of them.
@@ -66,6 +70,7 @@ public final class BootstrapConsensus {
     private final BootstrapMembers members;
     private final RandomGenerator random;
     private final Acceptor acceptor;
+    private final AddressWait addressWait;
     private final Map<NodeId, Announcement> announcements = new TreeMap<>();
     private final Deque<DelayedReply> delayedReplies = new ArrayDeque<>();
     private final Map<String, Integer> resolvedHosts = new TreeMap<>();
@@ -95,6 +100,7 @@ public final class BootstrapConsensus {
         this.members = members;
         this.random = random;
         this.acceptor = new Acceptor(members.promise());
+        this.addressWait = new AddressWait(members.places(), nowNanos);
         this.highestRound = members.promise().promised().round();
         this.now = nowNanos;
         this.nextAnnounceNanos = nowNanos;
@@ -119,6 +125,11 @@ public final class BootstrapConsensus {
         }
     }
 
+    /** Sets the addresses of an entry in the list at which a member of an existing cluster may be running. */
+    public void setUnansweredAddresses(String entry, Set<String> addresses, long nowNanos) {
+        addressWait.setUnanswered(entry.toLowerCase(Locale.ROOT), addresses, nowNanos);
+    }
+
     private int quorum() {
         return members.quorum(
                 resolvedHosts.values().stream().mapToInt(Integer::intValue).sum());
@@ -133,6 +144,7 @@ public final class BootstrapConsensus {
     public void clusterSeen() {
         clusterSeen = true;
         clusterSeenNanos = now;
+        addressWait.restart(now);
     }
 
     /** Returns whether this node was chosen to bootstrap the cluster. */
@@ -143,6 +155,11 @@ public final class BootstrapConsensus {
     /** Returns the node that was chosen to bootstrap the cluster, if it is another node and is unreachable. */
     public Optional<NodeId> waitsFor() {
         return chosen.map(Choice::bootstrapNode).filter(node -> !node.equals(self) && !view.contains(node));
+    }
+
+    /** Returns true if enough nodes are up, and only addresses that do not answer delay the bootstrap. */
+    public boolean waitsForAddresses() {
+        return hasUndecidedQuorum() && !awaitedAddresses().isEmpty();
     }
 
     /**
@@ -166,6 +183,10 @@ public final class BootstrapConsensus {
             return "the node with the id " + waitsFor().get()
                     + " was chosen to bootstrap the cluster, and cannot be reached";
         }
+        if (waitsForAddresses()) {
+            return "enough nodes are up to form a new cluster, but a cluster may already exist; waiting up to "
+                    + AddressWait.LIMIT.toSeconds() + "s for an answer from " + String.join(", ", awaitedAddresses());
+        }
         int there = presentVoters().size();
         if (members.expected().isPresent() && there < quorum()) {
             return Math.max(1, there) + " of the " + quorum()
@@ -188,6 +209,9 @@ public final class BootstrapConsensus {
             sendToOthers(new Ready());
             chosen.filter(choice -> !choice.bootstrapNode().equals(self))
                     .ifPresent(choice -> send(choice.bootstrapNode(), new Chosen(choice)));
+        }
+        if (!hadMajority) {
+            updateMajority(); // the wait for an address can expire without any input
         }
         if (mayAttempt() && nextAttemptNanos - now <= 0) {
             begin();
@@ -224,6 +248,10 @@ public final class BootstrapConsensus {
     }
 
     private void receive(NodeId from, int fromPlace, Content word) {
+        boolean asksForVote = word instanceof Prepare || word instanceof Propose;
+        if (asksForVote && !awaitedAddresses().isEmpty()) {
+            return; // the proposer tries again
+        }
         String voter = members.voterOf(from, fromPlace);
         if (word instanceof Prepare prepare) {
             yieldTo(prepare.ballot());
@@ -293,7 +321,19 @@ public final class BootstrapConsensus {
     }
 
     private boolean mayAttempt() {
+        return hasUndecidedQuorum() && awaitedAddresses().isEmpty();
+    }
+
+    private boolean hasUndecidedQuorum() {
         return takesPart() && chosen.isEmpty() && presentVoters().size() >= quorum();
+    }
+
+    /**
+     * Returns the addresses that delay the bootstrap. A listed node that announces itself has answered, even if it
+     * advertises another address than the listed one.
+     */
+    private List<String> awaitedAddresses() {
+        return addressWait.awaited(claimedVotes().toList(), now);
     }
 
     private boolean takesPart() {

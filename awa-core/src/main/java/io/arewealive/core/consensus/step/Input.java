@@ -123,6 +123,17 @@ public sealed interface Input {
     /** The number of hosts to which an entry of {@code awa.join} resolves at present. */
     record NameResolved(String address, int hosts) implements Input {}
 
+    /**
+     * The addresses of an entry of {@code awa.join} that neither refuse connections nor have answered as a node without
+     * a cluster. A member of an existing cluster may be running there.
+     */
+    record UnansweredAddresses(String entry, Set<String> addresses) implements Input {
+        /** Copies the set. */
+        public UnansweredAddresses {
+            addresses = Collections.unmodifiableSortedSet(new TreeSet<>(addresses));
+        }
+    }
+
     /** This node now uses the id that was reserved for it. */
     record NodeIdChanged(NodeId id) implements Input {}
 

@@ -51,6 +51,9 @@ public interface FrameLink {
     /** Sends a frame, or drops it. Never blocks. */
     void send(Address to, byte[] frame);
 
+    /** Records whether the sender of a frame belongs to a cluster. Called while this node belongs to none. */
+    default void answered(Address sender, boolean hasCluster) {}
+
     /** Replaces the addresses at which to discover other nodes. */
     void setPeers(Collection<PeerAddress> addresses);
 

@@ -40,6 +40,9 @@ public interface ProtocolListener {
     /** Called when the number of hosts to which a configured peer address resolves has changed. */
     default void nameResolved(String address, int hosts) {}
 
+    /** Called with the addresses of a configured peer at which a member of a cluster may be running. */
+    default void unansweredAddressesChanged(String peer, Set<String> addresses) {}
+
     /** Called when the membership rejects this node, because another process with its id is a member. */
     void duplicateNodeFound(String message);
 

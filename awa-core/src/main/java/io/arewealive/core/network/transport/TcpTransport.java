@@ -15,6 +15,8 @@ import io.arewealive.core.network.setup.ChannelThreads;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.node.NodeId;
 import java.io.DataInput;
+import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -33,6 +35,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
@@ -100,6 +103,7 @@ public final class TcpTransport extends TP
     private final MemberConnections memberConnections = new MemberConnections(this);
     private NodeConnection.DialOptions dialOptions;
     private volatile Consumer<PhysicalAddress> connectListener = address -> {};
+    private volatile BiConsumer<PhysicalAddress, IOException> failureListener = (address, cause) -> {};
 
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
@@ -148,6 +152,11 @@ public final class TcpTransport extends TP
         connectListener = listener;
     }
 
+    /** Sets the listener that is called when connecting or sending to an address has failed. */
+    public void onSendFailure(BiConsumer<PhysicalAddress, IOException> listener) {
+        failureListener = listener;
+    }
+
     /**
      * Wakes the {@link RestingTimer}, so that discovery, merging and retransmission run at their normal intervals for a
      * while. Does nothing while the view is suspended. In a large view, only the oldest members wake their timers,
@@ -171,6 +180,12 @@ public final class TcpTransport extends TP
     public boolean isSelf(IpAddress address) {
         return address.equals(local_physical_addr)
                 || (address.getPort() == listeningPort() && listensAt(address.getIpAddress()));
+    }
+
+    /** Returns whether an address has the same family (IPv4 or IPv6) as the address that this node advertises. */
+    public boolean isOwnFamily(InetAddress address) {
+        return local_physical_addr instanceof IpAddress own
+                && (own.getIpAddress() instanceof Inet4Address) == (address instanceof Inet4Address);
     }
 
     private boolean listensAt(InetAddress address) {
@@ -561,7 +576,13 @@ public final class TcpTransport extends TP
             return;
         }
 
-        boolean hasConnected = server.get().send(destination, packets);
+        boolean hasConnected;
+        try {
+            hasConnected = server.get().send(destination, packets);
+        } catch (IOException e) {
+            failureListener.accept(destination, e);
+            throw e;
+        }
         if (hasConnected && viewMode.isSuspended()) {
             uplink.greetingNeeded(destination);
         } else if (hasConnected) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * The nodes of one list that bootstrap a cluster, in virtual time. Messages are lost, duplicated and reordered; nodes are isolated, crash
@@ -198,10 +199,19 @@ final class BootstrapSimulation {
         return this;
     }
 
+    /** Only the addresses behind {@link #isolate} stay unanswered. Other cuts refuse connections, so that Paxos runs during faults. */
     private void resolve(Member m, BootstrapConsensus consensus) {
+        Set<String> unanswered = members.values().stream()
+                .filter(other -> arePartitioned(m, other))
+                .map(other -> other.place)
+                .collect(Collectors.toSet());
         if (expected.isPresent()) {
+            consensus.setUnansweredAddresses(NAME, unanswered, now);
             consensus.nameResolved(NAME, random.nextInt(minResolved, members.size() + 1));
         } else {
+            for (String place : places) {
+                consensus.setUnansweredAddresses(place, unanswered.contains(place) ? Set.of(place) : Set.of(), now);
+            }
             consensus.setOwnAddresses(Set.of(m.place));
         }
     }

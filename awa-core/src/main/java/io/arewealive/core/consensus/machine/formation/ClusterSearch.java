@@ -65,10 +65,13 @@ public final class ClusterSearch implements MachinePart {
             status.namesUnknown(names.addresses());
         } else if (input instanceof Input.NameResolved name) {
             bootstrap.ifPresent(each -> each.nameResolved(name.address(), name.hosts()));
+        } else if (input instanceof Input.UnansweredAddresses silent) {
+            bootstrap.ifPresent(
+                    each -> each.setUnansweredAddresses(silent.entry(), silent.addresses(), context.nanos()));
         } else if (input instanceof Input.ClusterFound found) {
             firstNode.ifPresent(each -> each.clusterAt(found.address()));
         } else if (input instanceof Input.MemberReached member) {
-            joining.memberReached(member.node());
+            memberReached(member.node());
         } else if (input instanceof Input.ConnectionAccepted) {
             firstNode.ifPresent(FirstNode::connectionAccepted);
         } else if (input instanceof Input.PromiseStored stored) {
@@ -85,10 +88,14 @@ public final class ClusterSearch implements MachinePart {
 
     /** Handles a message from a member of a cluster. Returns the id of that cluster if it has admitted this node. */
     public Optional<UUID> receivedFromMember(NodeId from, Message message) {
-        bootstrap.ifPresent(BootstrapConsensus::clusterSeen);
-        joining.memberReached(from);
+        memberReached(from);
         boolean mayJoin = bootstrap.filter(BootstrapConsensus::isBootstrapNode).isEmpty();
         return mayJoin && message instanceof Message.JoinReply reply ? joining.answered(reply) : Optional.empty();
+    }
+
+    private void memberReached(NodeId member) {
+        bootstrap.ifPresent(BootstrapConsensus::clusterSeen);
+        joining.memberReached(member);
     }
 
     public void viewChanged() {

@@ -144,6 +144,10 @@ public final class JoinStatus {
             return "start that node again; if it is permanently lost, stop all nodes in awa.join, empty their data"
                     + " directories and start them again";
         }
+        if (bootstrap.filter(BootstrapConsensus::waitsForAddresses).isPresent()) {
+            return "if this is a new cluster, wait; if a cluster is running at these addresses, make it reachable"
+                    + " or stop this node before it forms a second cluster";
+        }
         if (usesDatabase()) {
             return mismatch().or(discoveryProblem).map(Problem::remedy).orElse("wait a moment");
         }
