@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.machine.context.DiscoverySetup;
 import io.arewealive.core.consensus.machine.context.NodeSetup;
 import io.arewealive.core.consensus.machine.leases.LeaseChoice;
 import io.arewealive.core.consensus.step.BootstrapPromise;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.failover.lease.CpuLimit;
 import io.arewealive.core.network.setup.ChannelTiming;
 import io.arewealive.core.node.api.Version;
@@ -12,7 +13,9 @@ import io.arewealive.core.node.settings.LeaseTimes;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
 import io.arewealive.core.settings.DiscoverySettings;
+import io.arewealive.core.settings.DriverSettings;
 import io.arewealive.core.settings.HeapCheck;
+import io.arewealive.core.settings.ServiceSettings;
 import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.core.storage.log.DataDirectory;
 import io.arewealive.node.Node;
@@ -90,6 +93,18 @@ record MachineSetup(
                 EngineTimings.tuning(config, Map.of()),
                 settings -> EngineTimings.tuning(
                         ClusterSettings.apply(config, settings), ClusterSettings.overridden(config, settings)));
+    }
+
+    /** Returns what this node needs from the quorum if it has no database. */
+    QuorumNeed quorumNeed(boolean isLauncher) {
+        boolean hasOwnWork = Controllers.runsPackages(config)
+                || (isLauncher
+                        && !(DriverSettings.of(config).isEmpty()
+                                && ServiceSettings.of(config).isEmpty()));
+        if (hasOwnWork) {
+            return QuorumNeed.OWN_WORK;
+        }
+        return isLauncher ? QuorumNeed.NONE : QuorumNeed.APPLICATION;
     }
 
     private Optional<DiscoverySetup> discovery(DataDirectory data, BooleanSupplier hasReceivers) {

@@ -98,6 +98,7 @@ final class NodeRuntime {
                         env.random(),
                         env.now())
                 .inEpoch(data.identity().epoch())
+                .withQuorumNeed(opened.machineSetup().quorumNeed(env.plan().standalone()))
                 .withLeaseChoice(opened.machineSetup().leaseChoice(env.cpuLimit()));
         Optional<TieBreakerCaller> tieBreaker = storage.tieBreaker()
                 .map(place -> env.closeSequence()

@@ -4,6 +4,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.WriteProgress;
 import java.util.Optional;
 
@@ -53,7 +54,8 @@ final class EarlierVersions {
                 facts.tieBreaker(),
                 facts.platform(),
                 protocol < Protocol.WRITE_STALLS ? WriteProgress.NORMAL : facts.writeProgress(),
-                protocol >= Protocol.WRITE_STALLS && facts.isRegistered());
+                protocol >= Protocol.WRITE_STALLS && facts.isRegistered(),
+                QuorumNeed.OWN_WORK);
     }
 
     private static Message withoutStarts(Message message) {

@@ -144,7 +144,7 @@ public final class LocalCluster {
                         ? Optional.empty()
                         : Optional.of(new BootstrapMembers(bootstrapMembers, host.promise)),
                 host.first,
-                database.map(each -> each.setup(host)));
+                database.filter(any -> host.withoutDatabase.isEmpty()).map(each -> each.setup(host)));
     }
 
     /** Returns whether the database has lost commits that running nodes may lack, too. */
@@ -275,6 +275,7 @@ public final class LocalCluster {
         var machine = new NodeMachine(setup(host), host.clusterId, recovered, random, now(host))
                 .inEpoch(host.epoch)
                 .withLeaseChoice(host.leaseChoice);
+        host.withoutDatabase.ifPresent(machine::withQuorumNeed);
         host.machine = Optional.of(witness.isPresent() ? machine.withTieBreaker() : machine);
         host.published = Optional.empty();
         host.nextStepNanos = nanos();
@@ -301,7 +302,7 @@ public final class LocalCluster {
                         "loopback",
                         RemedyStyle.COMMANDS,
                         host.starts,
-                        database.isPresent() ? List.of() : List.of("127.0.0.1:7801"),
+                        database.isPresent() && host.withoutDatabase.isEmpty() ? List.of() : List.of("127.0.0.1:7801"),
                         joinOptions(host),
                         Map.of(),
                         snapshots,

@@ -23,7 +23,9 @@ import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.node.Lifetime;
+import io.arewealive.node.Node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,6 +103,14 @@ public final class SimDatabase extends SimStorage {
     /** Starts ephemeral nodes with empty disks. */
     public void start(int... numbers) {
         IntStream.of(numbers).forEach(number -> cluster.join(LocalCluster.node(number, Lifetime.EPHEMERAL), false));
+    }
+
+    /** Starts a node that has an empty disk and no database. */
+    public void startWithout(Node self, QuorumNeed need) {
+        var host = new SimHost(self.id(), self, cluster.disks.get());
+        host.withoutDatabase = Optional.of(need);
+        cluster.hosts.put(host.id, host);
+        cluster.boot(host);
     }
 
     /** Returns the empty database of another environment. */
@@ -182,7 +192,7 @@ public final class SimDatabase extends SimStorage {
     }
 
     void deregister(SimHost host) {
-        if (cutOff.contains(host.id)) {
+        if (cutOff.contains(host.id) || host.withoutDatabase.isPresent()) {
             return;
         }
         if (host.self.lifetime() == Lifetime.EPHEMERAL) {

@@ -12,6 +12,7 @@ import io.arewealive.core.consensus.step.BootstrapPromise;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.TieBreakerRecord;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
@@ -106,6 +107,9 @@ public final class SimHost {
     public boolean isOff;
 
     boolean runsPackages;
+
+    /** What the next process needs from the quorum, if it has no database although the other nodes have one. */
+    public Optional<QuorumNeed> withoutDatabase = Optional.empty();
 
     /** How the next process on this host chooses its lease. */
     public LeaseChoice.Setup leaseChoice = LeaseChoice.Setup.NEVER;

@@ -1,6 +1,8 @@
 package io.arewealive.core.consensus.discovery;
 
 import io.arewealive.core.base.wire.Protocol;
+import io.arewealive.core.consensus.raft.Epoch;
+import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -62,6 +64,18 @@ public record InstanceEntry(
     /** Returns the minimum discovery timeout for a node that uses this lease duration. */
     public static Duration timeoutFor(Duration lease) {
         return lease.multipliedBy(MIN_LEASES_PER_TIMEOUT);
+    }
+
+    /** Returns the entry that other nodes write for a permanent node without a database. The entry is never renewed. */
+    public static InstanceEntry ofServer(Node node, Epoch epoch) {
+        var progress = new Progress(epoch.number(), true, 0, 0);
+        return new InstanceEntry(
+                node.id(), node.address(), true, Duration.ZERO, false, progress, node.name(), false, 0, 0);
+    }
+
+    /** Returns true if this entry was created by {@link #ofServer}. */
+    public boolean isOfServer() {
+        return timeout.isZero();
     }
 
     /** Returns the key of a node's row. */

@@ -52,6 +52,7 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MonitoringMessage;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Now;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.RefusalCause;
 import io.arewealive.core.consensus.step.RoutedMessage;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
@@ -208,6 +209,12 @@ public final class NodeMachine {
      */
     public NodeMachine withTieBreaker() {
         context.member().tieBreakerChanged(TieBreakerPlace.AWAY);
+        return this;
+    }
+
+    /** Declares what this node needs from the quorum if it has no database. Call before the first step. */
+    public NodeMachine withQuorumNeed(QuorumNeed need) {
+        context.member().setQuorumNeed(need);
         return this;
     }
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param platform the platform it runs on
  * @param writeProgress whether the cluster completes writes, as far as it knows
  * @param isRegistered whether this process has written its row to a discovery table
+ * @param quorumNeed what it needs from the quorum if it has no database
  */
 public record NodeFacts(
         long version,
@@ -47,7 +48,8 @@ public record NodeFacts(
         TieBreakerPlace tieBreaker,
         Platform platform,
         WriteProgress writeProgress,
-        boolean isRegistered) {
+        boolean isRegistered,
+        QuorumNeed quorumNeed) {
 
     private static final int MAX_SOFTWARE = 64;
 
@@ -75,7 +77,8 @@ public record NodeFacts(
                                 tieBreaker,
                                 platform,
                                 writeProgress,
-                                isRegistered)
+                                isRegistered,
+                                quorumNeed)
                         .equals(previous);
     }
 
@@ -97,7 +100,7 @@ public record NodeFacts(
                 .i64(maxStoreBytes)
                 .i64(tieBreaker.mark());
         platform.write(out);
-        out.u8(writeProgress.code()).bool(isRegistered);
+        out.u8(writeProgress.code()).bool(isRegistered).u8(quorumNeed.code());
     }
 
     /** Reads the facts up to the end of the message. Trailing data was added by a newer version and is ignored. */
@@ -120,7 +123,8 @@ public record NodeFacts(
                 in.remaining() > 0 ? new TieBreakerPlace(in.i64()) : TieBreakerPlace.NONE,
                 Platform.read(in),
                 in.remaining() > 0 ? WriteProgress.of(in.u8()) : WriteProgress.NORMAL,
-                in.remaining() > 0 && in.bool());
+                in.remaining() > 0 && in.bool(),
+                in.remaining() > 0 ? QuorumNeed.of(in.u8()) : QuorumNeed.OWN_WORK);
         in.skipRest();
         return facts;
     }

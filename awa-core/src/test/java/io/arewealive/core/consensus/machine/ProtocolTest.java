@@ -26,6 +26,7 @@ import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.core.controller.Protocols;
@@ -200,7 +201,8 @@ class ProtocolTest {
                         Optional.of(QuorumSetting.MIXED),
                         Optional.of("east")),
                 WriteProgress.STALLED,
-                true);
+                true,
+                QuorumNeed.APPLICATION);
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

@@ -1,5 +1,6 @@
 package io.arewealive.benchmarks.micro;
 
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Message;
@@ -50,7 +51,8 @@ public class JmhWireFormatBenchmark {
             TieBreakerPlace.NONE,
             Platform.CURRENT,
             WriteProgress.NORMAL,
-            true));
+            true,
+            QuorumNeed.NONE));
     private final Bytes encoded = MessageCodec.encode(heartbeat);
 
     /** Encodes a heartbeat. */

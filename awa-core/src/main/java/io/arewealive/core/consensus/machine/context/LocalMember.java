@@ -1,6 +1,7 @@
 package io.arewealive.core.consensus.machine.context;
 
 import io.arewealive.core.consensus.step.DiskState;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.node.NodeId;
@@ -18,6 +19,7 @@ public final class LocalMember {
     private Optional<String> refusal = Optional.empty();
     private DiskState disk = DiskState.WORKS;
     private WriteProgress writeProgress = WriteProgress.NORMAL;
+    private QuorumNeed quorumNeed = QuorumNeed.OWN_WORK;
     private TieBreakerPlace tieBreaker = TieBreakerPlace.NONE;
     private Optional<LeaderContact> leaderContact = Optional.empty();
 
@@ -35,6 +37,14 @@ public final class LocalMember {
 
     void enteredCluster() {
         inCluster = true;
+    }
+
+    public QuorumNeed quorumNeed() {
+        return quorumNeed;
+    }
+
+    public void setQuorumNeed(QuorumNeed need) {
+        quorumNeed = need;
     }
 
     public void caughtUp() {

@@ -37,9 +37,8 @@ public final class Quorum {
      * serves another leader. If the database is in the quorum, an election needs it even if all voters are online.
      */
     public boolean isReachable() {
-        boolean lacksDatabase = context.raft().membership().usesDatabase()
-                && !context.raft().quorum()
-                && !context.discovery().isReached();
+        boolean lacksDatabase =
+                context.raft().membership().usesDatabase() && !context.raft().quorum() && !isDatabaseReached();
         return !lacksDatabase
                 && context.raft()
                         .deciders()
@@ -54,9 +53,20 @@ public final class Quorum {
     private boolean isDatabaseAvailable() {
         boolean isFirstLeader = !context.discovery().hasLog()
                 && context.raft().membership().allVoters().allMatch(context::isOnline);
-        return context.discovery().isReached()
+        return isDatabaseReached()
                 && !context.discovery().worksElsewhere()
                 && (isFirstLeader || !context.raft().database().hasLostData());
+    }
+
+    /** A node without a database of its own relies on the voters to reach it. */
+    private boolean isDatabaseReached() {
+        return hasDatabase()
+                ? context.discovery().isReached()
+                : context.raft().membership().allVoters().anyMatch(context.liveness()::isOnline);
+    }
+
+    private boolean hasDatabase() {
+        return context.setup().joinOptions().discovery().isPresent();
     }
 
     private boolean isMajority(Set<NodeId> voters) {
@@ -138,6 +148,9 @@ public final class Quorum {
                 .map(context::nameOf)
                 .sorted()
                 .collect(Collectors.joining(", "));
+        if (!hasDatabase()) {
+            return "no quorum: the cluster's data is in a database that this node does not use; missing: an instance with that database";
+        }
         if (context.discovery().isReached() && context.raft().database().hasLostData()) {
             return "no quorum: the database has lost data, as after a restore; missing: "
                     + (voters.isEmpty() ? "an instance with that data" : voters);

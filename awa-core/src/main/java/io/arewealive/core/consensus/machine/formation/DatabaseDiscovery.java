@@ -102,11 +102,12 @@ public final class DatabaseDiscovery implements MachinePart {
         this.setup = setup;
         this.replication = replication;
         this.random = random;
-        this.entries = new DiscoveryEntries(context, view, setup.hasReceivers(), random);
+        var servers = new ServerRows(context, view);
+        this.entries = new DiscoveryEntries(context, view, servers, setup.hasReceivers(), random);
         this.rules = new FormationRules(setup.recover(), !context.setup().join().isEmpty());
         this.selfFencing = new SelfFencing(context);
         this.exclusion = new Exclusion(context, view);
-        this.takeover = new LogTakeover(context, view, exclusion, replication, enter);
+        this.takeover = new LogTakeover(context, view, exclusion, servers, replication, enter);
         this.leaderWatch = new LeaderWatch(context, view);
         this.copies = new CopiedInstances(context, view);
         this.outside = new OutsideInstances(context, view);

@@ -18,7 +18,6 @@ import io.arewealive.core.consensus.state.FencingTokens;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
-import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +33,18 @@ final class DiscoveryEntries {
 
     private final MachineContext context;
     private final DiscoveryView view;
+    private final ServerRows servers;
     private final BooleanSupplier hasReceivers;
     private final RandomGenerator random;
     private Optional<Epoch> memberOf = Optional.empty();
 
-    DiscoveryEntries(MachineContext context, DiscoveryView view, BooleanSupplier hasReceivers, RandomGenerator random) {
+    DiscoveryEntries(
+            MachineContext context,
+            DiscoveryView view,
+            ServerRows servers,
+            BooleanSupplier hasReceivers,
+            RandomGenerator random) {
+        this.servers = servers;
         this.hasReceivers = hasReceivers;
         this.context = context;
         this.view = view;
@@ -155,9 +161,13 @@ final class DiscoveryEntries {
                 changes.add(put(cluster));
             }
         }
+        if (own.quorum()) {
+            servers.missing().forEach(server -> changes.add(put(server)));
+        }
         if (context.isLeader() && own.quorum()) {
-            changes.addAll(delete(node ->
-                    view.isGone(node) && context.state().table().find(node).isEmpty()));
+            changes.addAll(delete(entry -> servers.isObsolete(entry)
+                    || (view.isGone(entry.node())
+                            && context.state().table().find(entry.node()).isEmpty())));
         }
         return changes;
     }
@@ -222,24 +232,23 @@ final class DiscoveryEntries {
         return changes;
     }
 
-    private boolean isLeftBehind(NodeId node) {
-        return view.isGone(node) || view.isPowerless(node);
+    private boolean isLeftBehind(InstanceEntry entry) {
+        return view.isGone(entry.node()) || view.isPowerless(entry.node());
     }
 
-    private List<RowChange> delete(Predicate<NodeId> which) {
+    private List<RowChange> delete(Predicate<InstanceEntry> which) {
         return view.instances()
-                .map(InstanceEntry::node)
-                .filter(node -> !node.equals(context.self()) && which.test(node))
-                .flatMap(node -> view.rowOf(node).stream())
+                .filter(entry -> !entry.node().equals(context.self()) && which.test(entry))
+                .flatMap(entry -> view.rowOf(entry.node()).stream())
                 .map(RowChange::delete)
                 .toList();
     }
 
-    private RowChange put(InstanceEntry own) {
+    private RowChange put(InstanceEntry entry) {
         return put(
-                InstanceEntry.keyOf(own.node()),
-                view.rowOf(own.node()).map(DiscoveryRow::revision).orElse(RowChange.ABSENT),
-                own.content());
+                InstanceEntry.keyOf(entry.node()),
+                view.rowOf(entry.node()).map(DiscoveryRow::revision).orElse(RowChange.ABSENT),
+                entry.content());
     }
 
     private RowChange put(ClusterEntry cluster) {

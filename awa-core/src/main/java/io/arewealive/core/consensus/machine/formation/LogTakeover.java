@@ -29,6 +29,7 @@ final class LogTakeover {
     private final MachineContext context;
     private final DiscoveryView view;
     private final Exclusion exclusion;
+    private final ServerRows servers;
     private final Replication replication;
     private final Consumer<LogHead> enter;
     private Optional<LogDownload> download = Optional.empty();
@@ -63,9 +64,11 @@ final class LogTakeover {
             MachineContext context,
             DiscoveryView view,
             Exclusion exclusion,
+            ServerRows servers,
             Replication replication,
             Consumer<LogHead> enter) {
         this.exclusion = exclusion;
+        this.servers = servers;
         this.context = context;
         this.view = view;
         this.replication = replication;
@@ -95,7 +98,13 @@ final class LogTakeover {
         if (context.member().isExcluded()) {
             replication.updateCandidacy();
         }
-        boolean storesLog = context.raft().membership().usesDatabase()
+        // Keep the log in the database until the table names the servers that take over the data.
+        boolean keepsLog = view.hasLog() && !servers.missing().isEmpty();
+        if (keepsLog && view.isCurrent()) {
+            context.discovery().readSoon();
+        }
+        boolean storesLog = keepsLog
+                || context.raft().membership().usesDatabase()
                 || (context.isLeader() && QuorumChoice.agreed(context) != QuorumSetting.INSTANCES);
         context.outbox()
                 .toRaft(new RaftInput.DatabaseUse(

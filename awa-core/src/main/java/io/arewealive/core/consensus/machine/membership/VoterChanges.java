@@ -3,6 +3,7 @@ package io.arewealive.core.consensus.machine.membership;
 import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
 import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.context.QuorumChoice;
 import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.raft.Membership;
 import io.arewealive.core.consensus.raft.RaftEffect;
@@ -76,12 +77,13 @@ final class VoterChanges {
         voterChangesPausedUntilNanos = context.nanos();
     }
 
-    /** Returns true if at least one online node may vote and has not announced its shutdown. */
+    /** Returns true if at least one online node could lead and has not announced its shutdown. */
     boolean hasSuccessor() {
         return context.state().table().view().nodes().stream()
                 .anyMatch(node -> node.votes().mayVote()
                         && context.liveness().isOnline(node.id())
-                        && !leaving.containsKey(node.id()));
+                        && !leaving.containsKey(node.id())
+                        && !QuorumChoice.isBystander(context, node.id()));
     }
 
     /** Returns true if an announced shutdown no longer counts, because it is too old or the node has restarted. */
@@ -118,7 +120,7 @@ final class VoterChanges {
         assert next.usesDatabase() || wanted.size() % 2 == 1 || wanted.size() == 2 : "an even number of voters";
         voterChangesPausedUntilNanos = context.nanos() + VOTER_CHANGE_PAUSE_NANOS;
         awaitsDatabase = next.usesDatabase();
-        if (!wanted.contains(context.self()) && !next.usesDatabase()) {
+        if (!wanted.contains(context.self()) && !next.usesDatabase() && !QuorumChoice.yieldsToDatabase(context)) {
             Set<NodeId> successors = new HashSet<>(context.raft().membership().voters());
             successors.retainAll(wanted);
             Optional<NodeId> successor = mostCaughtUp(successors);
@@ -156,18 +158,22 @@ final class VoterChanges {
     /**
      * Transfers the Raft leadership if this node is a witness, or if it is shutting down while still a voter. A witness
      * can win an election, because its log counts like any other log. It then hands over to a voter that has caught up
-     * and is not a witness.
+     * and is not a witness. A server without a database {@linkplain QuorumChoice#yieldsToDatabase hands over} too.
      */
     void transferLeadership() {
         boolean stops = leaving.containsKey(context.self())
                 && !context.raft().membership().usesDatabase();
         boolean settled = !isVoterChangePending && !context.raft().membership().isJoint();
-        if (!(stops || context.setup().self().witness()) || !settled || nextTransferNanos - context.nanos() > 0) {
+        boolean yields = !stops && QuorumChoice.yieldsToDatabase(context);
+        if (!(stops || yields || context.setup().self().witness())
+                || !settled
+                || nextTransferNanos - context.nanos() > 0) {
             return;
         }
         Set<NodeId> successors = new HashSet<>(context.raft().membership().voters());
         successors.removeIf(id -> id.equals(context.self())
                 || leaving.containsKey(id)
+                || (yields && !QuorumChoice.canLeadWithDatabase(context, id))
                 || context.raft().lastIndex() - matched(id)
                         > context.tuning().raft().promoteWithin());
         Set<NodeId> full = new HashSet<>(successors);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -71,6 +72,11 @@ final class VoterSelection {
         Membership current = raft.membership();
         updateAbsences(current.voters());
         List<NodeId> candidates = findCandidates(current.voters(), leaving, lagAllowed);
+        Optional<Set<NodeId>> yielded =
+                QuorumChoice.yieldsToDatabase(context) ? withSuccessor(candidates) : Optional.empty();
+        if (yielded.isPresent()) {
+            return yielded.map(Membership::of);
+        }
         QuorumSetting setting = QuorumChoice.agreed(context);
         boolean canChangeOver = setting != QuorumSetting.INSTANCES
                 && raft.database().hasLog()
@@ -86,6 +92,18 @@ final class VoterSelection {
                 .filter(next -> !next.isOpen()
                         || current.isOpen()
                         || (raft.database().hasLog() && !raft.database().isLate()));
+    }
+
+    /** Gives this node's vote to an instance with a database, unless such an instance is a voter already. */
+    private Optional<Set<NodeId>> withSuccessor(List<NodeId> candidates) {
+        Set<NodeId> wanted = new TreeSet<>(context.raft().membership().voters());
+        Predicate<NodeId> isSuccessor = id -> context.isOnline(id) && QuorumChoice.canLeadWithDatabase(context, id);
+        Optional<NodeId> successor = candidates.stream().filter(isSuccessor).findFirst();
+        if (successor.isEmpty() || wanted.stream().anyMatch(isSuccessor) || !wanted.remove(context.self())) {
+            return Optional.empty();
+        }
+        wanted.add(successor.get());
+        return Optional.of(wanted);
     }
 
     /**
@@ -107,6 +125,8 @@ final class VoterSelection {
         Set<NodeId> wanted = new TreeSet<>(current.voters());
         wanted.removeIf(id -> !mayVote(id)
                 || leaving.contains(id)
+                || (setting != QuorumSetting.INSTANCES
+                        && !QuorumChoice.wantsDatabase(context, id).orElse(true))
                 || (awaySince.containsKey(id) && context.nanos() - awaySince.get(id) >= patience));
         if (candidates.remove(context.self())) {
             wanted.add(context.self());

@@ -280,6 +280,7 @@ public final class StatusPolling implements MachinePart {
                 context.member().tieBreaker(),
                 context.setup().platform(),
                 context.member().writeProgress(),
-                context.discovery().hasRegistered());
+                context.discovery().hasRegistered(),
+                context.member().quorumNeed());
     }
 }

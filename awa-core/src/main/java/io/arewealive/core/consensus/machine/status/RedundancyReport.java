@@ -59,12 +59,13 @@ final class RedundancyReport {
         }
         return QuorumChoice.objector(context)
                 .filter(node -> context.peers().factsOf(node).isPresent())
-                .map(node -> new Problem(
-                        ProblemCode.DATABASE_EXCLUDED,
-                        Severity.INFO,
-                        context.nameOf(node),
-                        "it keeps the database out of the quorum: it runs an earlier version, has no database, or has awa.discovery.quorum=instances",
-                        "complete the update, or set awa.node.votes=never on that node"));
+                .map(
+                        node -> new Problem(
+                                ProblemCode.DATABASE_EXCLUDED,
+                                Severity.INFO,
+                                context.nameOf(node),
+                                "it keeps the database out of the quorum: it has awa.discovery.quorum=instances, or it has no database and runs an application, packages, hooks, services or an earlier version",
+                                "complete the update; to let the database decide although that node then has no quorum without the application, set awa.node.votes=never on that node"));
     }
 
     private Optional<Problem> withDatabase(Membership membership) {
