@@ -49,7 +49,7 @@ spec:
             matchLabels:
               app: orders
           matchLabelKeys: [pod-template-hash]
-      # A database proxy must outlast the service: add it as a native sidecar (database-proxy.yaml), or set AWA_DISCOVERY_QUORUM=database.
+      # A database proxy must outlast the service: add it as a native sidecar (database-proxy.yaml).
       containers:
         - name: orders
           image: orders:1.0

@@ -106,8 +106,8 @@ public final class AwaBuilder {
      * holds a copy of the cluster's data, so anyone who can read the table can read that data.
      *
      * <p>By default, the database counts toward the quorum ({@code awa.discovery.quorum}). Work continues as long as
-     * the database and any one voter are available. While the database is down, work continues only if there are at
-     * least two voters and all of them are available.
+     * the database and any one voter are available. Nothing is written without the database, so new job runs and
+     * locks wait while it is down. Work that is already running survives a short outage.
      *
      * <p>AWA never closes the data source, and returns each borrowed connection after a few statements. With HikariCP,
      * AWA also opens one dedicated connection outside the pool, unless {@code awa.datasource.own-connection} is false.

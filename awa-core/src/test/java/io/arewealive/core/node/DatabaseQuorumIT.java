@@ -11,6 +11,7 @@ import io.arewealive.Awa;
 import io.arewealive.AwaBuilder;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
+import io.arewealive.failover.Leadership;
 import io.arewealive.failover.Schedule;
 import io.arewealive.kv.KvValue;
 import io.arewealive.testkit.DatabaseServer;
@@ -27,6 +28,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -86,20 +88,22 @@ class DatabaseQuorumIT {
         var acknowledged = new AtomicInteger();
         var isOver = new AtomicBoolean();
         var writer = CompletableFuture.runAsync(() -> {
-            while (!isOver.get()
-                    && nodes.get(1)
-                            .keyValue()
-                            .set("key/" + acknowledged.get() % 500, value(acknowledged.get()))
-                            .orElseThrow()
-                            .isDone()) {
-                acknowledged.incrementAndGet();
+            while (!isOver.get()) {
+                int count = acknowledged.get();
+                if (nodes.get(1)
+                        .keyValue()
+                        .set("key/" + count % 500, value(count))
+                        .isDone()) {
+                    acknowledged.incrementAndGet();
+                }
             }
         });
 
         awaitMore(acknowledged);
         server.kill();
-        awaitMore(acknowledged);
+        assertFalse(nodes.get(2).keyValue().set("refused", KvValue.of("value")).isDone());
         server.startServer();
+        awaitMore(acknowledged);
         awaitHealthy(nodes);
         isOver.set(true);
         writer.join();
@@ -143,20 +147,24 @@ class DatabaseQuorumIT {
     }
 
     @Test
-    void twoInstancesContinueWhileThePoolIsExhausted() throws SQLException {
+    void leaderTaskContinuesAndWritesWaitWhileThePoolIsExhausted() throws SQLException {
         HikariDataSource database = pool("jdbc:h2:mem:" + UUID.randomUUID());
         List<Awa> nodes = Stream.of("a", "b")
                 .map(name -> start(instance(database, name).set("awa.datasource.own-connection", "false")))
                 .toList();
         awaitHealthy(nodes);
+        Leadership leadership = nodes.get(1).failover().leadership("task");
+        awaiting().until(leadership::isLeader);
+        OptionalLong token = leadership.token();
 
         try (Connection one = database.getConnection();
                 Connection other = database.getConnection()) {
             assertNotSame(one, other);
-            assertTrue(nodes.get(1).keyValue().set("key", KvValue.of("value")).isDone());
+            assertFalse(nodes.get(1).keyValue().set("key", KvValue.of("value")).isDone());
         }
 
         awaitHealthy(nodes);
+        assertEquals(token, leadership.token());
     }
 
     private static KvValue value(int count) {

@@ -48,7 +48,7 @@ class MissingSeedIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nodesWaitForHungProcessUntilItsPortRefusesConnections(boolean usesSeedList) throws Exception {
-        try (var hung = new ServerSocket(ports.get(2), 50, InetAddress.getByName("127.0.0.1"))) {
+        try (var hung = new ServerSocket(ports.get(2), 50, InetAddress.getLoopbackAddress())) {
             startTwoNodes(usesSeedList);
 
             String reason = "for an answer from 127.0.0.1:" + hung.getLocalPort();

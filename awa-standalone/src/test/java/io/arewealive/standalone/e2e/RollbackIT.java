@@ -69,24 +69,30 @@ class RollbackIT {
             }
         };
 
-        upgradeAndRollBack(starter, () -> nodes.forEach(node -> run(node, "log", "snapshot")));
+        upgradeAndRollBack(starter, () -> nodes.forEach(node -> run(node, "log", "snapshot")), () -> {});
     }
 
     /** Like a new container, each instance starts without local data. After a full stop, only PostgreSQL has the state. */
     @Test
     void applicationKeepsItsDataInPostgres() throws Throwable {
-        rollBackApplication(false);
+        rollBackApplication(false, false);
+    }
+
+    @Test
+    @Tag("long")
+    void applicationSurvivesADatabaseOutageWhileTheVersionsAreMixed() throws Throwable {
+        rollBackApplication(false, true);
     }
 
     @Test
     @Tag("long")
     void applicationKeepsItsDataDirectories() throws Throwable {
-        rollBackApplication(true);
+        rollBackApplication(true, false);
 
         nodes.forEach(node -> assertTrue(Files.exists(node.data().resolve("lineage"))));
     }
 
-    private void rollBackApplication(boolean keepsDirectories) throws Throwable {
+    private void rollBackApplication(boolean keepsDirectories, boolean hasOutage) throws Throwable {
         addNodes("web-1", "web-2");
         try (Postgres database = Postgres.start().orElseGet(() -> abort("PostgreSQL is not installed"))) {
             Starter starter = (node, distribution) -> {
@@ -96,11 +102,20 @@ class RollbackIT {
                 startApplication(node, distribution, database.url());
             };
 
-            upgradeAndRollBack(starter, () -> fillLogUntilSnapshot(database));
+            upgradeAndRollBack(
+                    starter, () -> fillLogUntilSnapshot(database), hasOutage ? () -> interrupt(database) : () -> {});
         }
     }
 
-    private void upgradeAndRollBack(Starter starter, Executable snapshot) throws Throwable {
+    private void interrupt(Postgres database) throws Exception {
+        database.kill();
+        nodes.forEach(node ->
+                eventually(() -> assertTrue(node.awa("status").out().contains("awa_discovery cannot be used"))));
+        database.startServer();
+        nodes.forEach(node -> eventually(() -> run(node, "log", "noop")));
+    }
+
+    private void upgradeAndRollBack(Starter starter, Executable snapshot, Executable midway) throws Throwable {
         LaunchedServer first = nodes.get(0);
         try (var workload = new RollbackWorkload(home)) {
             for (LaunchedServer node : nodes) {
@@ -110,14 +125,14 @@ class RollbackIT {
             workload.assertProgress(first);
 
             for (boolean isRolling : List.of(true, false)) {
-                replaceAll(starter, CURRENT, isRolling);
+                replaceAll(starter, CURRENT, isRolling, midway);
                 if (isRolling) {
                     workload.create(first);
                 }
                 snapshot.execute();
                 workload.assertProgress(first); // leaves log entries after the snapshot
 
-                replaceAll(starter, previous, isRolling);
+                replaceAll(starter, previous, isRolling, midway);
 
                 nodes.forEach(workload::assertIntact);
                 workload.assertProgress(first);
@@ -126,7 +141,7 @@ class RollbackIT {
         }
     }
 
-    private void replaceAll(Starter starter, Path distribution, boolean isRolling) throws Exception {
+    private void replaceAll(Starter starter, Path distribution, boolean isRolling, Executable midway) throws Throwable {
         List<List<LaunchedServer>> batches =
                 isRolling ? nodes.stream().map(List::of).toList() : List.of(nodes);
         for (List<LaunchedServer> batch : batches) {
@@ -134,6 +149,9 @@ class RollbackIT {
                 batch.get(i).stop();
             }
             start(batch, starter, distribution);
+            if (isRolling && batch.contains(nodes.get(0))) {
+                midway.execute();
+            }
         }
     }
 

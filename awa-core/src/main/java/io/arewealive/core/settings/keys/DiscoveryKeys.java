@@ -24,8 +24,8 @@ public final class DiscoveryKeys {
                     "awa.discovery.quorum",
                     ValueTypes.choice(QuorumSetting.class),
                     "Quorum required to run work. With database, work needs the database and any one"
-                            + " instance; with mixed, the database and one voter, or else all voters; with"
-                            + " instances, a majority of the instances.")
+                            + " instance; with mixed, the database and one voter, but leader tasks survive a short"
+                            + " database outage; with instances, a majority of the instances.")
             .defaultsTo("mixed");
     public static final KeySpec<Boolean> CREATE_TABLE = KeySpec.of(
                     "awa.discovery.create-table",
