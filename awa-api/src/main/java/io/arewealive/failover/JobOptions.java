@@ -68,10 +68,12 @@ public final class JobOptions {
      * <p>If the outage lasts longer, the run is interrupted after at most 7/6 of the lease plus one second. Other nodes
      * wait another tenth of the lease before they start the next run.
      *
-     * <p>The default is the interval between the run's scheduled time and the next scheduled time, but at least 3 s and
-     * at most 30 s. A lease shorter than {@code awa.lease} is raised to {@code awa.lease}. If the JVM was launched for
-     * debugging and the node is alone in its cluster, the default is 10 minutes, so that a breakpoint does not
-     * interrupt the run.
+     * <p>The default is half the job's interval, but at most 5 minutes. It is never less than the short lease, which is
+     * the time until the next scheduled run, but at least 3 s and at most 30 s. A job with {@link #withRerunIfLost} uses
+     * the short lease by default, so that a lost run is repeated soon.
+     *
+     * <p>A lease shorter than {@code awa.lease} is raised to {@code awa.lease}. If the JVM was launched for debugging and
+     * the node is alone in its cluster, the default is 10 minutes, so that a breakpoint does not interrupt the run.
      *
      * @param time 1 s to 1 h
      * @throws IllegalArgumentException if the time is out of range
@@ -107,7 +109,8 @@ public final class JobOptions {
 
     /**
      * Returns a copy that repeats a run, up to ten times, if its instance was lost or stopped or its lease expired. The
-     * job must be idempotent, because the lost run may have done some or all of its work.
+     * job must be idempotent, because the lost run may have done some or all of its work. The default
+     * {@linkplain #withLease job lease} of such a job is at most 30 s.
      */
     public JobOptions withRerunIfLost() {
         return new JobOptions(lease, retries, retryDelay, true, timeLimit, stopTimeout, isFixedDelay, interceptors);

@@ -61,8 +61,8 @@ public @interface ClusterScheduled {
     String zone() default "";
 
     /**
-     * The job lease: the longest outage that a run is sure to survive. The default is the job's interval, but at least
-     * 3 s and at most 30 s.
+     * The job lease: the longest outage that a run is sure to survive. The default is 5 minutes for a job that runs
+     * every 10 minutes or less often, and shorter for a more frequent job or with {@link #rerunIfLost}.
      *
      * @see io.arewealive.failover.JobOptions#withLease
      */

@@ -9,11 +9,14 @@ import io.arewealive.core.remedy.Remedies;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
+import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.internal.SubjectKind;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,15 +28,17 @@ public final class JobProblems {
     /** Returns the problems that follow from the records. */
     public static List<Problem> of(JobSection jobs, RecordSnapshot records, LostJobs lost, Wording wording) {
         List<Problem> problems = new ArrayList<>();
+        Map<String, String> releases = releaseAdvice(jobs, records, wording);
         for (JobStatus job : jobs.jobs()) {
+            String release = releases.getOrDefault(job.name(), "");
             JobHealth.Failure failure = jobs.failures().get(job.name());
             if (failure == null || job.state() != JobState.RETRYING) {
                 withLostInstance(job, records, lost, wording)
                         .or(() -> of(job, wording))
-                        .ifPresent(problems::add);
+                        .ifPresent(problem -> problems.add(withAdvice(problem, release)));
             }
             if (failure != null) {
-                problems.add(unresolved(job, failure));
+                problems.add(withAdvice(unresolved(job, failure), release));
             }
         }
         records.all(JobRecords.JOBS)
@@ -76,6 +81,28 @@ public final class JobProblems {
                                         + schedules,
                                 "use the same schedule on all nodes; during an update this is resolved when the last old instance has stopped")));
         return problems;
+    }
+
+    /** Explains how to release each job whose lease is still held by a lost instance. The keys are the job names. */
+    private static Map<String, String> releaseAdvice(JobSection jobs, RecordSnapshot records, Wording wording) {
+        Map<String, String> advice = new HashMap<>();
+        for (ScheduleStatus run : jobs.lastRuns()) {
+            long lease = run.outcome() == RunState.UNKNOWN ? records.lease(JobRecords.RUN_LEASES, run.name()) : 0;
+            if (lease != 0) {
+                advice.put(
+                        run.name(),
+                        "; no run starts until the job lease of " + run.node()
+                                + " has expired; to release the lease now,"
+                                + " if you are sure that the process of " + run.node() + " has exited: "
+                                + wording.name(Remedies.revokeOwnLease(lease)));
+            }
+        }
+        return advice;
+    }
+
+    private static Problem withAdvice(Problem problem, String advice) {
+        return new Problem(
+                problem.code(), problem.severity(), problem.subject(), problem.message(), problem.remedy() + advice);
     }
 
     private static Optional<Problem> withLostInstance(

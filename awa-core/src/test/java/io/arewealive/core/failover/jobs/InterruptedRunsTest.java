@@ -15,7 +15,7 @@ class InterruptedRunsTest {
 
     @Test
     void failureAfterAnOutageNamesALeaseThatWouldHaveSufficed() {
-        String failure = failureAfterOutage(JobOptions.DEFAULT);
+        String failure = failureAfterOutage(JobOptions.DEFAULT.withLease(Duration.ofSeconds(30)));
 
         assertTrue(failure.contains("withLease(Duration.ofSeconds(50)) would have sufficed"), failure);
         assertEquals("", failureAfterOutage(JobOptions.DEFAULT.withLease(Duration.ofSeconds(50))));

@@ -35,7 +35,7 @@ class JobLeaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1,,3", "10,,10", "3600,,30", "2,60,60", "60,1,2"})
+    @CsvSource({"1,,3", "10,,10", "50,,30", "120,,60", "3600,,300", "2,60,60", "3600,5,5", "60,1,2"})
     void runSurvivesAnyPauseWithinItsLeaseAndIsInterruptedBeforeExpiry(int interval, Integer option, int lease) {
         register(
                 interval,
@@ -64,7 +64,7 @@ class JobLeaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1,,10", "3600,,30", "1,3,3", "1,1,2"})
+    @CsvSource({"1,,10", "3600,,300", "1,3,3", "1,1,2"})
     void longLeaseOfTheNodeRaisesOnlyTheDefaultOfARun(int interval, Integer option, int lease) {
         cluster.a.rules.setTiming(new LeaseTiming(Duration.ofSeconds(2)).lengthenedTo(Duration.ofSeconds(10)));
         register(

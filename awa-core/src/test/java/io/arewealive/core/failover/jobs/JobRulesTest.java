@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An hourly job on node a. With its lease of 30 s, a run renews every 5 s and relies on a renewal for 36 s. */
+/** An hourly job on node a. With a lease of 30 s, a run renews every 5 s and relies on a renewal for 36 s. */
 @Tag("C19")
 class JobRulesTest {
     private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));
@@ -44,7 +44,7 @@ class JobRulesTest {
     private final JobCluster.Instance a = cluster.a;
 
     JobRulesTest() {
-        a.register(HOURLY, JobOptions.DEFAULT);
+        a.register(HOURLY, JobOptions.DEFAULT.withLease(Duration.ofSeconds(30)));
         cluster.run(1_000);
     }
 

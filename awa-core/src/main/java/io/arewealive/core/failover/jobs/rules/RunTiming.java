@@ -14,7 +14,8 @@ import java.time.Instant;
 record RunTiming(Duration lease) {
 
     private static final Duration MIN_DEFAULT = Duration.ofSeconds(3);
-    private static final Duration MAX_DEFAULT = Duration.ofSeconds(30);
+    private static final Duration MAX_SHORT_DEFAULT = Duration.ofSeconds(30);
+    private static final Duration MAX_DEFAULT = Duration.ofMinutes(5);
     private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(1);
 
     /**
@@ -25,13 +26,39 @@ record RunTiming(Duration lease) {
      *     lease is the minimum for jobs that do not set their own lease
      */
     static RunTiming of(JobOptions options, DueTimes times, Instant due, LeaseTiming node) {
-        Duration interval = longer(Duration.between(due, times.after(due)), MIN_DEFAULT);
-        Duration byDefault = longer(interval.compareTo(MAX_DEFAULT) < 0 ? interval : MAX_DEFAULT, node.lease());
+        Duration byDefault = longer(defaultLease(options, times, due), node.lease());
         return new RunTiming(longer(options.lease().orElse(byDefault), node.configured()));
+    }
+
+    /**
+     * Returns the default job lease. A run that is never repeated gets a long lease, so that it survives an outage such
+     * as a database failover. A run that is repeated gets a short lease, because the rerun must wait for that lease.
+     */
+    private static Duration defaultLease(JobOptions options, DueTimes times, Instant due) {
+        Duration untilNext = Duration.between(due, times.after(due));
+        Duration shortLease = longer(shorter(untilNext, MAX_SHORT_DEFAULT), MIN_DEFAULT);
+        return options.isRerunIfLost()
+                ? shortLease
+                : longer(shortLease, shorter(interval(times, due).dividedBy(2), MAX_DEFAULT));
+    }
+
+    /**
+     * Returns the job's interval. A manual run can be due just before a scheduled run, so the interval that follows the
+     * scheduled run also counts for a manual run.
+     */
+    private static Duration interval(DueTimes times, Instant due) {
+        Instant next = times.after(due);
+        Duration untilNext = Duration.between(due, next);
+        boolean isScheduled = times.after(due.minusMillis(1)).equals(due);
+        return isScheduled ? untilNext : longer(untilNext, Duration.between(next, times.after(next)));
     }
 
     private static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? other : one;
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
     }
 
     /** Returns the interval between renewals. */
