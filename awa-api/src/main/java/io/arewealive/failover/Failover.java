@@ -270,8 +270,8 @@ public interface Failover {
      * has a {@linkplain Leadership#whileLeader task}, and waits until these tasks have ended. The next leader waits for
      * them, too. A node for tests may do nothing.
      *
-     * @param stopTimeout applies to the leaderships that have {@linkplain Leadership#setStopTimeout none}; up to one
-     *     day
+     * @param stopTimeout how long this method waits for a leadership that has no
+     *     {@linkplain Leadership#setStopTimeout stop timeout}; up to one day
      */
     default void finishLeaderTasks(Duration stopTimeout) {}
 

@@ -27,7 +27,10 @@ import java.util.OptionalLong;
  */
 public interface Leadership extends AutoCloseable {
 
-    /** The default of {@link #setStopTimeout}. */
+    /**
+     * The default of {@link #setStopTimeout} for a leadership that has only hooks. The wait for tasks and listeners has
+     * no default limit.
+     */
     Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /** Returns the name of the leadership. */
@@ -77,8 +80,12 @@ public interface Leadership extends AutoCloseable {
     void whileLeader(LeaderTask task);
 
     /**
-     * Sets how long the next leader waits for this node's tasks and listeners to return after {@link #resign} or
-     * {@link #close}. If you set a stop timeout, {@link io.arewealive.Awa#close} also waits up to that long for them.
+     * Limits how long the next leader waits for this node's tasks and listeners to return after {@link #resign},
+     * {@link #close} or a missed lease renewal. A task that takes longer can run at the same time as its successor. By
+     * default, this node renews its lease until they have returned or the node is closed.
+     *
+     * <p>If you set a stop timeout, {@link io.arewealive.Awa#close} also waits up to that long for the tasks and
+     * listeners.
      *
      * <p>The timeout does not apply to a handover that AWA initiates, for example to balance a group. Such a handover
      * waits indefinitely.

@@ -109,7 +109,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.CLUSTER, Hold.ANNOUNCED, Mute.CAUSE, EventFamily.SERVICE);
             case ACTION_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.ACTION);
             case LOG_NOT_WRITABLE -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
-            case RECORD_UNREADABLE, LEADER_TASK_NOT_STOPPED, MORE_PROBLEMS, SEVERAL_MASTERS ->
+            case RECORD_UNREADABLE, MORE_PROBLEMS, SEVERAL_MASTERS ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
             case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED, KV_NEARLY_FULL ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NONE);
@@ -147,6 +147,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                     LOCAL_SERVER_DOWN -> new AlertPolicy(Source.CLUSTER, Hold.NEVER, Mute.NODE, EventFamily.NONE);
             case NOT_ADMITTED, STORE_FAILED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
             case CLUSTER_OUTAGE -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NODE, EventFamily.NONE);
+            case LEADER_TASK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
             case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, EventFamily.NONE);
             case UNKNOWN,
                     STATUS_INCOMPLETE,

@@ -6,15 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
+import io.arewealive.event.Event;
+import io.arewealive.event.EventStream;
 import io.arewealive.failover.Leadership;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import io.arewealive.testkit.Ports;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
@@ -169,20 +173,38 @@ class SlowLeaderWorkIT {
 
     @Test
     @Tag("long")
-    void taskThatOutlastsItsLeaseIsAWarning() {
-        var steps = new Phaser(2);
+    void taskThatDoesNotStopRaisesACriticalAlertWithOrWithoutItsLease() {
+        var steps = new Phaser(3);
         try (var instances = new Instances()) {
+            Awa observer = instances.join("observer");
             Awa awa = instances.join("stuck");
             awa.leadership("import").whileLeader(token -> {
-                awa.keyValue().write(awa.keyValue().newCommandId(), new KvWrite.Revoke(token), Duration.ofMinutes(1));
+                awa.by("operator:test")
+                        .keyValue()
+                        .write(awa.keyValue().newCommandId(), new KvWrite.Revoke(token), Duration.ofMinutes(1));
                 steps.arriveAndAwaitAdvance();
             });
+            Leadership export = awa.leadership("export");
+            export.whileLeader(token -> steps.arriveAndAwaitAdvance());
+            awaiting().until(() -> steps.getArrivedParties() == 2);
+
+            export.close();
+            Leadership next = observer.leadership("export");
 
             awaiting()
-                    .atMost(Duration.ofMinutes(2))
-                    .until(() -> awa.status().problems().stream()
-                            .anyMatch(problem -> problem.code() == ProblemCode.LEADER_TASK_NOT_STOPPED));
+                    .atMost(Duration.ofMinutes(3))
+                    .until(
+                            () -> observer.events().since(EventStream.CLUSTER, 0, 1_000).stream()
+                                    .filter(event -> event.severity() == Severity.CRITICAL
+                                            && event.details()
+                                                    .containsValue(ProblemCode.LEADER_TASK_NOT_STOPPED.word()))
+                                    .map(Event::subject)
+                                    .sorted()
+                                    .toList(),
+                            List.of("leadership export", "leadership import")::equals);
+            assertFalse(next.isLeader());
             steps.forceTermination();
+            awaiting().until(next::isLeader);
         }
     }
 

@@ -238,6 +238,7 @@ class SimServer implements LocalNode {
         definition = enter.definition();
         leaderships.enter(LEADERSHIP, enter.options().priority(), false);
         leaderships.extendHandover(LEADERSHIP, Duration.ofDays(1));
+        leaderships.setOnlyHooks(LEADERSHIP, true);
         leaderships.freeze(LEADERSHIP, definition.freezes());
         leaderships.setExternalStop(
                 LEADERSHIP, this::stoppedDigest, guard(definition).leaseExtension(definition));

@@ -10,6 +10,7 @@ import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.part.Registration;
+import io.arewealive.spi.LeaderCalls;
 import io.arewealive.status.Problem;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.annotation.Annotation;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -155,14 +157,27 @@ final class ActiveTasks {
             Leadership leadership = leadership(annotation);
             leaderCalls.runEvenIfClosed(leadership.name(), () -> {
                 SkippedCalls.Calls history = skipped.of(method, leadership.name());
-                if (leadership.isLeader()) {
+                Optional<Registration> call = beginCall(leadership);
+                if (call.isEmpty()) {
+                    history.skipped();
+                    return;
+                }
+                try {
                     history.executed();
                     invocation.proceed();
-                } else {
-                    history.skipped();
+                } finally {
+                    call.get().close();
                 }
             });
         });
+    }
+
+    /** Begins a call for which the next leader waits. A node for tests only checks the leadership. */
+    private static Optional<Registration> beginCall(Leadership leadership) {
+        if (leadership instanceof LeaderCalls tracked) {
+            return tracked.beginCall();
+        }
+        return leadership.isLeader() ? Optional.of(() -> {}) : Optional.empty();
     }
 
     /**
@@ -272,16 +287,6 @@ final class ActiveTasks {
                             + " for both");
         }
         Leadership leadership = leadership(name);
-        Duration stopTimeout = phaseTimeout(environment);
-        leadership.setStopTimeout(stopTimeout);
-        // When this instance gives up the leadership, wait for the running @LeaderOnly calls that use it, at most for
-        // the stop timeout. Otherwise the next leader could call a @LeaderOnly method while a call is still running
-        // here. A leader task can cause such a handover at any time.
-        leadership.addListener((isLeader, token) -> {
-            if (!isLeader) {
-                leaderCalls.awaitEnd(name, stopTimeout);
-            }
-        });
         whileLeader.add(leadership);
         leadership.whileLeader(
                 token -> calls.run("the leader task " + name, () -> task.invokeUnscoped(token, leadership::isLeader)));

@@ -22,7 +22,8 @@ import java.lang.annotation.Target;
  * runs rarely and must not be skipped.
  *
  * <p>The instance is a candidate from the moment the application is ready until it shuts down. Shutdown waits for running calls. The
- * leadership is checked only when a call begins, so a running call is not interrupted if the leadership is lost.
+ * leadership is checked only when a call begins, so a running call is not interrupted if the leadership is lost. The next leader waits
+ * for a running call, as long as this instance can renew its lease.
  *
  * <p>The method must return {@code void}, and must not be private, static or final. As with {@code @Transactional}, a call from within the
  * same bean is not intercepted.

@@ -1,11 +1,9 @@
 package io.arewealive.spring;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Counts running calls of annotated methods, so that a shutdown can wait for them. Thread-safe. */
 final class RunningCalls {
@@ -57,18 +55,6 @@ final class RunningCalls {
         return ended;
     }
 
-    /** Waits until no call with this name is running, the timeout expires, or the thread is interrupted. */
-    synchronized void awaitEnd(String name, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        try {
-            while (counts.containsKey(name) && deadline - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     synchronized List<String> names() {
         return List.copyOf(counts.keySet());
     }
@@ -86,7 +72,6 @@ final class RunningCalls {
     private synchronized void exit(String name, boolean isEarly) {
         early -= isEarly ? 1 : 0;
         counts.computeIfPresent(name, (any, count) -> count > 1 ? count - 1 : null);
-        notifyAll();
         completeIfEnded();
     }
 

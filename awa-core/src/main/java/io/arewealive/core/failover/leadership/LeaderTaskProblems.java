@@ -83,9 +83,9 @@ public final class LeaderTaskProblems {
         }
         return Optional.of(new Problem(
                 ProblemCode.LEADER_TASK_NOT_STOPPED,
-                Severity.WARNING,
+                Severity.CRITICAL,
                 "leadership " + part.name(),
-                "a task or listener on " + node
+                "a task, listener or call on " + node
                         + " is still running a minute after the leadership was released or lost: that node cannot lead again, and another node may run the same task",
                 "wait, or take a thread dump and restart " + node));
     }
@@ -94,9 +94,9 @@ public final class LeaderTaskProblems {
         String node = held.holder().name();
         return new Problem(
                 ProblemCode.LEADER_TASK_NOT_STOPPED,
-                Severity.WARNING,
+                Severity.CRITICAL,
                 "leadership " + name,
-                "the handover has been blocked for more than a minute: a task or listener on " + node
+                "the handover has been blocked for more than a minute: a task, listener or call on " + node
                         + " has not stopped",
                 "wait, or take a thread dump and restart " + node
                         + "; to force the handover, at the risk of running the task twice: "

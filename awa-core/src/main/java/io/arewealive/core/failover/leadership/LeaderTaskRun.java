@@ -77,7 +77,7 @@ final class LeaderTaskRun implements StoppableListener {
             thread.join(STOP_TIMEOUT.toMillis());
             if (thread.isAlive()) {
                 LOG.warn(
-                        "node={} the task of {} is still running {} s after its interruption; if the leadership was lost or resigned, another node may run the same task concurrently",
+                        "node={} the task of {} is still running {} s after its interruption; the next leader waits for the task as long as this node renews its lease",
                         threads.node(),
                         name,
                         STOP_TIMEOUT.toSeconds());

@@ -55,11 +55,14 @@ public final class LeadershipController {
     /** The leases that this node holds for the leaderships in {@link #externallyStopped}. */
     private final Map<String, KeptLease> keptLeases = new ConcurrentHashMap<>();
 
-    /** The participations that have a stop timeout. A closing node waits for these participations. */
+    /** The participations for which a closing node waits. */
     private final Set<Participation> awaited = ConcurrentHashMap.newKeySet();
 
     /** The threads of all running tasks, including the tasks of closed participations. */
     private final Map<Thread, Participation> runningTasks = new ConcurrentHashMap<>();
+
+    /** The participations whose work is being stopped, including closed participations. */
+    private final Set<Participation> stopping = ConcurrentHashMap.newKeySet();
 
     private final CallbackPool callbacks;
 
@@ -165,9 +168,6 @@ public final class LeadershipController {
                 submit(() -> {
                     leaderships.enter(name, options.priority(), options.preempt());
                     leaderships.setGroup(name, options.balancingGroup().orElse(""));
-                    if (before == null) {
-                        leaderships.setStopTimeout(name, Leadership.DEFAULT_STOP_TIMEOUT);
-                    }
                     first.run();
                 });
             }
@@ -300,7 +300,7 @@ public final class LeadershipController {
     public List<Problem> localProblems() {
         List<Problem> problems = new ArrayList<>(drivers.problems());
         RecordSnapshot records = context.records().snapshot();
-        for (Participation part : participations.values()) {
+        for (Participation part : stopping) {
             if (!isStoppedExternally(part.name())) {
                 LeaderTaskProblems.ofLocal(part, records, threads.node()).ifPresent(problems::add);
             }
@@ -343,21 +343,18 @@ public final class LeadershipController {
         submit(() -> leaderships.taskFailed(name, failure, ranFor, pause, now()));
     }
 
-    void setStopTimeout(Participation part, Duration time) {
-        awaited.add(part);
-        submit(() -> {
-            leaderships.setStopTimeout(part.name(), time);
-            awaited.removeIf(Participation::hasEnded);
-        });
+    void setOnlyHooks(String name, boolean only) {
+        submit(() -> leaderships.setOnlyHooks(name, only));
     }
 
-    /**
-     * Extends the stop timeout for the tasks of a closed {@link Participation}. Only a stop in progress can be
-     * extended, and the stop may not begin until the rules are next evaluated. The extension is therefore deferred
-     * until after that evaluation.
-     */
-    void extendStop(String name, Duration time) {
-        submit(() -> afterDecisions.add(() -> leaderships.extendStop(name, time)));
+    void setStopTimeout(String name, Duration time) {
+        submit(() -> leaderships.setStopTimeout(name, time));
+    }
+
+    /** Makes a closing node wait for the tasks of this participation. */
+    void awaitAtClose(Participation part) {
+        awaited.add(part);
+        submit(() -> awaited.removeIf(Participation::hasEnded));
     }
 
     void runTask(Participation part, Runnable task) {
@@ -376,8 +373,9 @@ public final class LeadershipController {
     }
 
     /** Called when everything on this node has been notified of the loss and has stopped. */
-    void stopped(String name, long token) {
-        submit(() -> leaderships.stopped(name, token, now()));
+    void stopped(Participation part, long token) {
+        stopping.remove(part);
+        submit(() -> leaderships.stopped(part.name(), token, now()));
     }
 
     private long now() {
@@ -422,6 +420,7 @@ public final class LeadershipController {
                 leaderships.stopped(stop.name(), stop.token(), now());
                 submit(() -> {}); // triggers another evaluation
             } else {
+                stopping.add(part);
                 part.lost(stop.token());
                 if (!stop.isResignation()) {
                     LOG.info("node={} no longer leads {}: {}", threads.node(), stop.name(), stop.why());
@@ -453,20 +452,20 @@ public final class LeadershipController {
      * Closes the leaderships that have a task, and waits for all tasks, including the tasks of leaderships that were
      * already closed.
      */
-    public void finishTasks(Duration stopTimeout) {
+    public void finishTasks(Duration timeout) {
         finish(
                 Stream.concat(participations.values().stream(), runningTasks.values().stream())
                         .distinct()
-                        .filter(part -> part.prepareEndOfTasks(stopTimeout))
+                        .filter(part -> part.prepareEndOfTasks(timeout))
                         .toList(),
                 () -> {});
     }
 
-    private static void finish(List<Participation> stopping, Runnable action) {
-        stopping.forEach(Participation::close);
+    private static void finish(List<Participation> parts, Runnable action) {
+        parts.forEach(Participation::close);
         action.run();
         try {
-            for (Participation part : stopping) {
+            for (Participation part : parts) {
                 part.awaitEnd();
             }
         } catch (InterruptedException e) {
@@ -495,8 +494,8 @@ public final class LeadershipController {
      * whose task triggered the shutdown.
      */
     public List<String> unfinished() {
-        return Stream.concat(closed.stream(), awaited.stream())
-                .filter(part -> part.isStopping() && !part.isWaitingForShutdown())
+        return stopping.stream()
+                .filter(part -> !part.isWaitingForShutdown())
                 .map(Participation::name)
                 .distinct()
                 .sorted()

@@ -6,6 +6,8 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
+import io.arewealive.part.Registration;
+import io.arewealive.spi.LeaderCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * This node's participation in the election for one leadership. The clock alone determines whether the node is the
  * leader: the node leads until the deadline that the last confirmed claim or renewal has set.
  *
- * <p>One thread at a time notifies the listeners. After a loss, that thread reports when all listeners have handled the
- * loss, and only then is the lease released.
+ * <p>One thread at a time notifies the listeners. After a loss, the lease is released only when all listeners have
+ * handled the loss and all {@linkplain LeaderCalls calls} have returned.
  */
-public final class Participation implements Leadership {
+public final class Participation implements Leadership, LeaderCalls {
 
     private static final long NOT_NOTIFIED = -1;
 
@@ -56,13 +58,22 @@ public final class Participation implements Leadership {
      */
     private @Nullable ClassLoader loader;
 
+    /** The {@linkplain LeaderCalls calls} in progress. */
+    private final Set<Object> runningCalls = new HashSet<>();
+
+    /** Whether the application has ever added a task or listener, or begun a call. Empty while nothing was added. */
+    private Optional<Boolean> hasApplicationWork = Optional.empty();
+
     private boolean hasWork;
     private List<String> hooks = List.of();
     private long currentToken;
     private volatile long endingToken;
     private long closedNanos;
     private volatile long lostNanos;
-    private Optional<Duration> stopTimeout = Optional.empty();
+
+    /** How long a shutdown waits for the tasks, counted from when this participation was closed. */
+    private Optional<Duration> shutdownWait = Optional.empty();
+
     private Optional<LeaderRecord> holder = Optional.empty();
     private volatile boolean closed;
     private volatile long lapsedToken;
@@ -157,11 +168,6 @@ public final class Participation implements Leadership {
         return listener instanceof StoppableListener stoppable && stoppable.isWork();
     }
 
-    /** Returns whether tasks or listeners are still handling a loss. */
-    synchronized boolean isStopping() {
-        return endingToken != 0;
-    }
-
     /**
      * Returns the fencing token of the lost leadership if its tasks or listeners have been stopping for at least the
      * given time; otherwise 0.
@@ -189,14 +195,46 @@ public final class Participation implements Leadership {
             working.forEach(listener -> announce(listener, 0));
             stopping.addAll(working);
             working.clear();
-            if (isNotifying || !listeners.isEmpty()) {
-                notifySoon();
-                return;
-            }
+            notifySoon();
+            reportIfStopped();
+        }
+    }
+
+    /** Tells the controller that the work has stopped after a loss, unless a listener or a call is still running. */
+    private void reportIfStopped() {
+        if (endingToken != 0 && !isNotifying && runningCalls.isEmpty()) {
+            controller.stopped(this, endingToken);
             endingToken = 0;
             notifyAll();
         }
-        controller.stopped(name, token);
+    }
+
+    @Override
+    public synchronized Optional<Registration> beginCall() {
+        if (!isLeader()) {
+            return Optional.empty();
+        }
+        noteWork(true);
+        var running = new Object();
+        runningCalls.add(running);
+        return Optional.of(() -> endCall(running));
+    }
+
+    private synchronized void endCall(Object running) {
+        runningCalls.remove(running);
+        reportIfStopped();
+    }
+
+    /**
+     * Tells the controller whether hooks and packages are the only work. Application code counts from its first use,
+     * because a listener that was removed may still be running.
+     */
+    private void noteWork(boolean isApplicationWork) {
+        boolean now = isApplicationWork || hasApplicationWork.orElse(false);
+        if (!hasApplicationWork.equals(Optional.of(now))) {
+            hasApplicationWork = Optional.of(now);
+            controller.setOnlyHooks(name, !now);
+        }
     }
 
     /**
@@ -223,6 +261,7 @@ public final class Participation implements Leadership {
             throw new IllegalStateException("the leadership object for " + name + " is closed; request a new one");
         }
         listeners.put(listener, NOT_NOTIFIED);
+        noteWork(listener instanceof LeaderTaskRun || !(listener instanceof StoppableListener));
         notifyWork();
         if (loader == null) {
             loader = Thread.currentThread().getContextClassLoader();
@@ -321,12 +360,8 @@ public final class Participation implements Leadership {
                 }
             });
             if (behind.isEmpty()) {
-                if (endingToken != 0) {
-                    controller.stopped(name, endingToken);
-                    endingToken = 0;
-                    notifyAll();
-                }
                 isNotifying = false;
+                reportIfStopped();
                 return false;
             }
             behind.forEach(listener -> begin(listener, token));
@@ -376,25 +411,28 @@ public final class Participation implements Leadership {
     public synchronized void setStopTimeout(Duration time) {
         Leadership.super.setStopTimeout(time);
         if (!closed) {
-            stopTimeout = Optional.of(time);
-            controller.setStopTimeout(this, time);
+            controller.setStopTimeout(name, time);
+            setShutdownWait(time);
         }
     }
 
     /**
-     * Prepares the tasks for the shutdown: if this leadership has a task but no stop timeout, sets the stop timeout to
-     * the given time. Returns true if the leadership has a task that the shutdown can wait for.
+     * Prepares the tasks for the shutdown: if this leadership has a task but no stop timeout, the shutdown waits for the
+     * given time. The lease is renewed beyond that time, until the node closes. Returns true if the leadership has a
+     * task that the shutdown can wait for.
      */
     synchronized boolean prepareEndOfTasks(Duration time) {
         boolean hasTask = tasks().findAny().isPresent() && !isWaitingForShutdown();
-        if (hasTask && stopTimeout.isEmpty()) {
-            setStopTimeout(time);
-            if (closed) {
-                stopTimeout = Optional.of(time);
-                controller.extendStop(name, time);
-            }
+        if (hasTask && shutdownWait.isEmpty()) {
+            Leadership.super.setStopTimeout(time); // only checks the range
+            setShutdownWait(time);
         }
         return hasTask;
+    }
+
+    private void setShutdownWait(Duration time) {
+        shutdownWait = Optional.of(time);
+        controller.awaitAtClose(this);
     }
 
     synchronized boolean isWaitingForShutdown() {
@@ -413,11 +451,10 @@ public final class Participation implements Leadership {
     }
 
     /**
-     * Waits until {@link #hasEnded} is true, but no longer than the stop timeout, counted from when this participation
-     * was closed.
+     * Waits until {@link #hasEnded} is true, but no longer than {@link #shutdownWait}.
      */
     synchronized void awaitEnd() throws InterruptedException {
-        long untilNanos = closedNanos + stopTimeout.orElse(Duration.ZERO).toNanos();
+        long untilNanos = closedNanos + shutdownWait.orElse(Duration.ZERO).toNanos();
         while (!hasEnded() && !isWaitingForShutdown() && untilNanos - nanos.getAsLong() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, Math.min(untilNanos - nanos.getAsLong(), Threads.SHUTDOWN_POLL_NANOS));
         }

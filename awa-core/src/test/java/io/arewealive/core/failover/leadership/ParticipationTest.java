@@ -17,6 +17,7 @@ import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.LeadershipListener;
 import io.arewealive.failover.LeadershipOptions;
 import io.arewealive.node.NodeId;
+import io.arewealive.part.Registration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -176,6 +177,23 @@ class ParticipationTest {
         lose();
 
         assertStopWaitsForTheGate(Duration.ZERO);
+    }
+
+    @Test
+    void stopIsReportedOnlyWhenAllCallsHaveReturned() {
+        assertEquals(Optional.empty(), part.beginCall());
+        part.acquired(7, 100, HOLDER);
+        Registration first = part.beginCall().orElseThrow();
+        Registration second = part.beginCall().orElseThrow();
+
+        lose();
+        assertEquals(Optional.empty(), part.beginCall());
+        first.close();
+        first.close();
+        assertEquals(0, reports.size());
+
+        second.close();
+        assertEquals(1, reports.size());
     }
 
     private void lose() {

@@ -41,7 +41,6 @@ final class HeldLeadership {
         TASK_FAILED
     }
 
-    static final Duration UNLIMITED = Duration.ofDays(365);
     private static final long STOP_OVERDUE_NANOS = Duration.ofMinutes(1).toNanos();
     private static final long FOREIGN_RENEWAL_NANOS = Duration.ofHours(1).toNanos();
 
@@ -125,7 +124,8 @@ final class HeldLeadership {
 
     private RenewedLease.Margins margins() {
         LeaseTiming timing = granted.timing();
-        return new RenewedLease.Margins(isFrozen() ? UNLIMITED : timing.tenure(), timing.renewal(), timing.renewal());
+        return new RenewedLease.Margins(
+                isFrozen() ? LocalCandidate.UNLIMITED : timing.tenure(), timing.renewal(), timing.renewal());
     }
 
     /** Returns the duration of the lease in the store. */
@@ -294,18 +294,7 @@ final class HeldLeadership {
     }
 
     /**
-     * Keeps renewing the lease for at least the given time, counted from the beginning of the stop. Has no effect if
-     * the renewals have already stopped.
-     */
-    void extendStop(Duration time, long nowNanos) {
-        if (stage == Stage.STOPPING && isKept(nowNanos)) {
-            keptUntilNanos = stoppingSinceNanos + Math.max(keptUntilNanos - stoppingSinceNanos, time.toNanos());
-        }
-    }
-
-    /**
-     * Returns true if the lease is being renewed at the given time. While the work is stopping, the lease is renewed
-     * only for a handover, not after a loss.
+     * Returns true if the lease is being renewed at the given time, which includes the time allowed for the work to stop.
      */
     boolean isKept(long nanos) {
         return stage == Stage.HOLDING || (stage == Stage.STOPPING && nanos - keptUntilNanos < 0);

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  *   <li>The store times the lease from when it was written. The holder times the lease from when it sent the request,
  *       and relies on only nine tenths of the duration.
  *   <li>When those nine tenths have elapsed, everything on this node is notified of the loss before the store lets
- *       other nodes take over.
+ *       other nodes take over. This node keeps trying to renew the lease until its tasks have stopped.
  *   <li>If the outcome of a write is unknown, the record is read back. This node does not lead until then.
  *   <li>A lease is released only after everything on this node has been notified and has stopped, or if the holder's
  *       process has provably exited. In the second case, a single write revokes the old lease and grants the new lease.
@@ -135,14 +135,22 @@ public final class LeadershipRules {
         findCandidate(name).ifPresent(candidate -> candidate.setHooks(hooks));
     }
 
-    /** Sets how long the lease is renewed while tasks stop after a resignation or withdrawal. */
+    /**
+     * Limits how long the lease is renewed while tasks stop after a resignation, a withdrawal or a missed renewal. By
+     * default there is no limit.
+     */
     public void setStopTimeout(String name, Duration time) {
         findCandidate(name).ifPresent(candidate -> candidate.setStopTimeout(time));
     }
 
-    /** Extends the stop timeout of a stop that is already in progress, if the lease is still being renewed. */
-    public void extendStop(String name, Duration time) {
-        find(name, unused -> true).ifPresent(leadership -> leadership.extendStop(time, nowNanos));
+    /**
+     * Sets whether hooks or a package are the only work of a leadership on this node. They have their own time limits,
+     * so the lease is not renewed indefinitely while they stop. A pending resignation is never limited in this way,
+     * because it may concern the tasks of an earlier candidacy.
+     */
+    public void setOnlyHooks(String name, boolean only) {
+        find(name, leadership -> !only || leadership.resignation() == Resignation.NONE)
+                .ifPresent(leadership -> leadership.candidate.setOnlyHooks(only));
     }
 
     /**
@@ -465,9 +473,12 @@ public final class LeadershipRules {
         if (isDeleted || leadership.lease().isGone()) {
             stop(leadership, Optional.of("its lease has ended"), 0);
         } else if (leadership.lease().isOver(nowNanos)) {
-            stop(leadership, Optional.of("its lease was not renewed in time"), 0);
+            stop(
+                    leadership,
+                    Optional.of("its lease was not renewed in time"),
+                    leadership.candidate.missedRenewalNanos());
         } else if (leadership.resignation() == Resignation.TASK_FAILED) {
-            stop(leadership, Optional.empty(), HeldLeadership.UNLIMITED.toNanos());
+            stop(leadership, Optional.empty(), LocalCandidate.UNLIMITED.toNanos());
         } else if (!leadership.candidate.isEntered() || leadership.resignation() == Resignation.REQUESTED) {
             stop(leadership, Optional.empty(), leadership.candidate.resignationNanos());
         } else if (leadership.isOutgrown()) {
@@ -535,7 +546,7 @@ public final class LeadershipRules {
      * no limit because a move that these rules initiate is never urgent enough to risk running the work twice.
      */
     private void handOver(HeldLeadership leadership, String why) {
-        stop(leadership, Optional.of(why), HeldLeadership.UNLIMITED.toNanos());
+        stop(leadership, Optional.of(why), LocalCandidate.UNLIMITED.toNanos());
     }
 
     private void keep(HeldLeadership leadership, ClusterSnapshot snapshot, List<HeldLeadership> due) {
@@ -632,8 +643,7 @@ public final class LeadershipRules {
     }
 
     /**
-     * Returns the lease that this node holds and renews for a leadership, including while its work is stopping for a
-     * handover.
+     * Returns the lease that this node holds and renews for a leadership, including while its work is stopping.
      */
     public Optional<KeptLease> keptLease(String name) {
         return find(

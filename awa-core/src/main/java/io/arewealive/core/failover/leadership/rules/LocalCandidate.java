@@ -1,11 +1,15 @@
 package io.arewealive.core.failover.leadership.rules;
 
+import io.arewealive.failover.Leadership;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The options that the application on this node has set for one leadership. */
 final class LocalCandidate {
+
+    static final Duration UNLIMITED = Duration.ofDays(365);
     private final String name;
     private boolean isEntered;
     private int priority;
@@ -19,7 +23,8 @@ final class LocalCandidate {
     private Supplier<String> stopProofDigest = () -> "";
     private long externalStopNanos;
     private long handoverNanos;
-    private long stopTimeoutNanos;
+    private Optional<Duration> stopTimeout = Optional.empty();
+    private boolean hasOnlyHooks;
 
     LocalCandidate(String name) {
         this.name = name;
@@ -30,6 +35,8 @@ final class LocalCandidate {
         preempts = preempt;
         hasWork &= isEntered;
         hooks = isEntered ? hooks : List.of();
+        hasOnlyHooks &= isEntered;
+        stopTimeout = isEntered ? stopTimeout : Optional.empty();
         isEntered = true;
     }
 
@@ -59,7 +66,11 @@ final class LocalCandidate {
     }
 
     void setStopTimeout(Duration time) {
-        stopTimeoutNanos = time.toNanos();
+        stopTimeout = Optional.of(time);
+    }
+
+    void setOnlyHooks(boolean only) {
+        hasOnlyHooks = only;
     }
 
     void extendHandover(Duration time) {
@@ -130,6 +141,12 @@ final class LocalCandidate {
 
     /** Returns how long the lease is renewed after a resignation, while tasks, hooks and packages stop. */
     long resignationNanos() {
-        return Math.max(stopTimeoutNanos, handoverNanos);
+        Duration byDefault = hasOnlyHooks ? Leadership.DEFAULT_STOP_TIMEOUT : UNLIMITED;
+        return Math.max(stopTimeout.orElse(byDefault).toNanos(), handoverNanos);
+    }
+
+    /** Returns how long this node keeps trying to renew the lease after a missed renewal, while its work stops. */
+    long missedRenewalNanos() {
+        return hasOnlyHooks ? 0 : stopTimeout.orElse(UNLIMITED).toNanos();
     }
 }

@@ -61,6 +61,7 @@ class LeadershipRulesTest {
     @Tag("C8")
     void renewsLeaseUntilWorkHasStoppedOrHandoverTimesOut() {
         leaderships.enter("report", 0, false);
+        leaderships.setOnlyHooks("report", true);
         leaderships.extendHandover("report", Duration.ofSeconds(10));
         LeadershipDecision.Claim claim = (LeadershipDecision.Claim) decide(true).stream()
                 .filter(LeadershipDecision.Claim.class::isInstance)

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The decisions of node a with the real store, each with its second. The lease is 40 s, so the tenure is 36 s and renewals follow every 9 s. The
@@ -67,7 +68,7 @@ class TenureTest {
 
         unanswered.add(LeadershipDecision.Renew.class);
 
-        assertEquals("22 Renew, 31 Renew, 40 Renew, 49 Stop", until(200));
+        assertEquals("22 Renew, 31 Renew, 40 Renew, 49 Stop, 49 Renew", until(50));
         assertEquals(
                 new LeadershipDecision.Stop(TASK, 1, "its lease was not renewed in time", false),
                 first(LeadershipDecision.Stop.class));
@@ -96,16 +97,69 @@ class TenureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 26, 18 Renew", "26, 1, 18 Renew", "5, 26, ''"})
-    void stopIsExtendedOnlyWhileItsLeaseIsKept(int first, int later, String expected) {
-        rules.setStopTimeout(TASK, Duration.ofSeconds(first));
+    @ValueSource(strings = {"missed renewal", "resignation", "withdrawal"})
+    void leaseIsRenewedUntilTheTaskHasStopped(String cause) {
         until(1);
-        rules.resign(TASK, Duration.ofSeconds(59), nanos);
-        until(10);
+        switch (cause) {
+            case "resignation" -> rules.resign(TASK, Duration.ZERO, nanos);
+            case "withdrawal" -> rules.withdraw(TASK);
+            default -> lost.add(LeadershipDecision.Renew.class);
+        }
+        assertTrue(until(37).contains("Stop"));
+        lost.clear();
 
-        rules.extendStop(TASK, Duration.ofSeconds(later));
+        String decisions = until(181);
+        assertTrue(decisions.endsWith("171 Renew, 180 Renew") && !decisions.contains("Lead"), decisions);
+        assertTrue(state().held().orElseThrow().holder().isStopOverdue());
 
-        assertEquals(expected, until(30));
+        rules.stopped(TASK, 1, nanos);
+        assertTrue(until(182).startsWith("181 Release"));
+    }
+
+    @Test
+    void explicitStopTimeoutLimitsTheRenewalsAfterAMissedRenewal() {
+        rules.setStopTimeout(TASK, Duration.ofSeconds(20));
+        until(1);
+        lost.add(LeadershipDecision.Renew.class);
+        until(37);
+        lost.clear();
+
+        assertEquals("45 Renew, 54 Renew", until(200));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, '1 Stop, 9 Renew'", "false, '9 Renew, 18 Renew, 27 Renew, 36 Stop'"})
+    void hooksDoNotKeepTheLeaseIndefinitely(boolean resigns, String expected) {
+        rules.setOnlyHooks(TASK, true);
+        until(1);
+        if (resigns) {
+            rules.resign(TASK, Duration.ZERO, nanos);
+        } else {
+            lost.add(LeadershipDecision.Renew.class);
+        }
+
+        assertEquals(expected, until(200));
+    }
+
+    @Test
+    void hookOfANewCandidacyDoesNotLimitTheWaitForTheTaskOfAClosedOne() {
+        until(1);
+        rules.withdraw(TASK);
+        rules.enter(TASK, 0, false);
+        rules.setOnlyHooks(TASK, true);
+
+        assertTrue(until(181).endsWith("180 Renew"));
+    }
+
+    @Test
+    void renewalsForAStoppingTaskCeaseWhenItsLeaseIsRevoked() {
+        until(1);
+        rules.resign(TASK, Duration.ZERO, nanos);
+        until(20);
+
+        apply(new Command.Write(new KvWrite.Revoke(1)));
+
+        assertEquals("27 Renew", until(200));
     }
 
     @Test
