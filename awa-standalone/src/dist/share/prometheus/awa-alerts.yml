@@ -147,7 +147,7 @@ groups:
           count by (namespace, cluster, name) (awa_job_failing == 1 and on (namespace, cluster, viewer, instance) awa_quorum == 1)
           unless on (namespace, cluster) awa:jobs:muted
           or count by (namespace, cluster, name) (awa_job_info{outcome=~"failed|unknown"} and on (namespace, cluster, viewer) awa_quorum == 1)
-          unless on (namespace, cluster, name) awa_job_state_info{state=~"retrying|paused|unregistered"}
+          unless on (namespace, cluster, name) awa_job_state_info{state=~"waiting|retrying|paused|unregistered"}
           unless on (namespace, cluster) awa:jobs:muted
           or count by (namespace, cluster, name) (ALERTS{alertname="AwaJobFailed", alertstate="firing"}) and on (namespace, cluster) awa:unknown
         for: 1m

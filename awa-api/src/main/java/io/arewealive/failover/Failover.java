@@ -73,7 +73,8 @@ public interface Failover {
      * @param name identifies the job in the cluster; registering the name again on this node replaces the previous
      *     registration
      * @return unregisters the job on this node when closed, and interrupts a run in progress, after
-     *     {@link JobOptions#withStopTimeout} if that is set
+     *     {@link JobOptions#withStopTimeout} if that is set. The interrupted run is recorded as failed, but raises an alert
+     *     only if it has exceeded a stop timeout
      * @throws IllegalArgumentException if the name or the cron expression is invalid
      */
     Registration schedule(String name, Schedule schedule, ScheduledTask task);

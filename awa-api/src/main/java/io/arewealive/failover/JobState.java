@@ -2,7 +2,7 @@ package io.arewealive.failover;
 
 /** The state of a scheduled job. */
 public enum JobState {
-    /** The job is waiting for its next scheduled run. The last run, if any, succeeded. */
+    /** The job is waiting for its next scheduled run. The last run, if any, succeeded, or was interrupted because the application closed its registration. */
     WAITING,
     /** A run is in progress. */
     RUNNING,

@@ -69,7 +69,7 @@ public record ScheduleStatus(
         RUNNING,
         /** Completed successfully. */
         DONE,
-        /** The job threw an exception. */
+        /** The job threw an exception or was interrupted. */
         FAILED,
         /** The node exited or was lost before it reported the outcome. */
         UNKNOWN

@@ -59,6 +59,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -216,6 +217,38 @@ abstract class AwaContract {
         assertEquals(List.of("report:acme", 1, loader), List.of(next(seen), next(seen), next(seen)));
         job.close();
         awaiting().until(() -> awa().jobs().forget("report:acme").isDone());
+    }
+
+    @Test
+    void runThatIsInterruptedByClosingItsRegistrationIsRecordedAsInterrupted() throws InterruptedException {
+        BlockingQueue<Thread> threads = new LinkedBlockingQueue<>();
+        Schedule yearly = Schedule.cron("@yearly", ZoneOffset.UTC);
+        Registration job = failover().schedule("tenant", yearly, due -> {
+            threads.add(Thread.currentThread());
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+        });
+        new Thread(() -> awa().jobs().runNow("tenant").orElseThrow()).start(); // the in-memory node waits for the run
+        next(threads);
+
+        job.close();
+
+        awaitJob("tenant", status -> status.state() == JobState.UNREGISTERED);
+        ScheduleStatus run = awa().status().schedules().stream()
+                .filter(each -> each.name().equals("tenant"))
+                .findAny()
+                .orElseThrow();
+        assertEquals(ScheduleStatus.RunState.FAILED, run.outcome());
+        assertEquals(Optional.of("it was interrupted because its registration was closed"), run.message());
+        Registration again = failover().schedule("tenant", yearly, due -> {});
+        awaitJob(
+                "tenant",
+                status -> status.state() == JobState.WAITING
+                        && status.lastSuccess().isEmpty());
+        assertFalse(awa().status().failingJobs().contains("tenant"));
+        again.close();
+        awaiting().until(() -> awa().jobs().forget("tenant").isDone());
     }
 
     @Test

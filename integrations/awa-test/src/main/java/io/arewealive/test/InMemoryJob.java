@@ -80,7 +80,8 @@ final class InMemoryJob {
             if (registered.equals(own)) {
                 registered = Optional.empty();
                 rules.withdraw(name, advanceNanos());
-                if (ScheduleRules.timeAfterRemoval(options).isEmpty()) {
+                if (ScheduleRules.timeAfterRemoval(options).isEmpty() && isRunning()) {
+                    rules.interruptedByRemoval(name);
                     interrupt();
                 }
                 evaluate();

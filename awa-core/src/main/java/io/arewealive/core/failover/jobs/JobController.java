@@ -137,7 +137,7 @@ public final class JobController {
         if (runs.remove(name, task) || isClosing) {
             rulesThread.execute(() -> rules.withdraw(name, threads.nowNanos()));
             if (ScheduleRules.timeAfterRemoval(options).isEmpty()) {
-                runs.interrupt(name);
+                runs.interrupt(name, () -> rulesThread.execute(() -> rules.interruptedByRemoval(name)));
             }
         }
     }

@@ -102,6 +102,7 @@ public final class JobRecords {
                 .put("retries", unless(0, run.attempt().retries()))
                 .putTime("repeatAt", run.attempt().repeatAt())
                 .putTime("alerted", run.failingSince())
+                .putIfSet("withdrawn", run.isWithdrawn())
                 .putTime("lastSuccess", run.earlier().lastSuccess());
         if (!run.earlier().runs().isEmpty()) {
             fields.putObjects("earlier", run.earlier().runs(), JobRecords::writeEarlier);
@@ -126,7 +127,8 @@ public final class JobRecords {
                                 .map(JobRecords::readEarlier)
                                 .toList(),
                         fields.findTime("lastSuccess")),
-                fields.findTime("alerted"));
+                fields.findTime("alerted"),
+                fields.flag("withdrawn", false));
     }
 
     private static void writeEarlier(RunStatus run, RecordBuilder fields) {

@@ -115,6 +115,18 @@ final class JobThreads {
         notifyAll();
     }
 
+    /**
+     * Interrupts the run of a job, if there is one that has not been interrupted yet.
+     *
+     * @param report called if there is such a run, before its completion can be reported
+     */
+    synchronized void interrupt(String name, Runnable report) {
+        if (running.containsKey(name)) {
+            report.run();
+            interrupt(name);
+        }
+    }
+
     synchronized void interruptAll() {
         List.copyOf(running.keySet()).forEach(this::interrupt);
     }

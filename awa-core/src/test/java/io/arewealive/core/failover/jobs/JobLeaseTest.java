@@ -228,7 +228,8 @@ class JobLeaseTest {
                 isLeased,
                 Attempt.FIRST,
                 RunHistory.EMPTY,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private RunState shownOutcome() {

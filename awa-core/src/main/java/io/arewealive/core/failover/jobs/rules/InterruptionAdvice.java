@@ -36,6 +36,12 @@ final class InterruptionAdvice {
         return text.toString();
     }
 
+    /** Returns the message of a run that was interrupted because the job's registration was closed. */
+    static String withdrawal(Optional<String> thrown) {
+        return "it was interrupted because its registration was closed"
+                + thrown.map(each -> ": " + each).orElse("");
+    }
+
     private static String sufficientLease(Duration outage) {
         long seconds = (outage.toSeconds() / ROUNDING_SECONDS + 1) * ROUNDING_SECONDS;
         return "the lease could not be renewed for " + outage.toSeconds() + " s, "

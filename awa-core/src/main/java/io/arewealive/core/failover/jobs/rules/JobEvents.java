@@ -33,12 +33,16 @@ public final class JobEvents {
      *
      * <p>A failed attempt that will be retried produces an event, but does not mark the job as failing. A failed
      * attempt that hung, or that will not be retried, marks the job as failing and produces no event. A job that is
-     * already marked as failing produces no event either.
+     * already marked as failing produces no event either. A
+     * {@linkplain ScheduledRun#isWithdrawn withdrawn} run neither sets nor clears the mark.
      */
     static End ofEnd(JobEntry entry, ScheduledRun run) {
         Optional<Instant> before = entry.run().flatMap(ScheduledRun::failingSince);
         if (run.state() == RunState.DONE) {
             return new End(run.withFailingSince(Optional.empty()), Optional.empty());
+        }
+        if (run.isWithdrawn() && run.jobState() != JobState.RETRYING) {
+            return new End(run.withFailingSince(before), Optional.empty());
         }
         boolean hasHung =
                 run.ended().filter(end -> JobHealth.hangs(entry, run, end)).isPresent();

@@ -25,6 +25,7 @@ final class LocalRun {
     private ScheduledRun run;
     private OptionalLong beganNanos = OptionalLong.empty();
     private boolean isLost;
+    private boolean isWithdrawn;
     private Optional<Interruption> interruption = Optional.empty();
     private Optional<String> thrown = Optional.empty();
 
@@ -78,6 +79,11 @@ final class LocalRun {
 
     void lose() {
         isLost = true;
+    }
+
+    /** Records that the application has interrupted the run by closing the job's registration. */
+    void withdraw() {
+        isWithdrawn = true;
     }
 
     void loseIfBegunAt(LongPredicate nanos) {
@@ -144,13 +150,16 @@ final class LocalRun {
     private Optional<String> failure() {
         return interruption
                 .map(cause -> InterruptionAdvice.failure(cause, thrown, options, outage))
-                .or(() -> thrown);
+                .or(() -> isWithdrawn ? Optional.of(InterruptionAdvice.withdrawal(thrown)) : thrown);
     }
 
     void ended(Optional<String> exception, Instant now) {
         thrown = exception;
         Attempt result = run.attempt().ended(options, interruption, thrown.isPresent(), !job.isRegistered, now);
         run = run.endedAs(failure(), result, now);
+        if (isWithdrawn && interruption.isEmpty()) {
+            run = run.withdrawn();
+        }
     }
 
     /**

@@ -181,7 +181,7 @@ public final class ScheduleRules {
      * Returns how long a run may continue after its job is removed, before the rules interrupt the run.
      *
      * <p>Returns empty if the rules do not interrupt the run at all. In that case the caller must interrupt the run,
-     * and the task's own result determines the outcome.
+     * and report that to {@link #interruptedByRemoval}.
      */
     public static Optional<Duration> timeAfterRemoval(JobOptions options) {
         return options.stopTimeout().or(() -> options.isRerunIfLost() ? Optional.of(Duration.ZERO) : Optional.empty());
@@ -192,6 +192,14 @@ public final class ScheduleRules {
         agenda.add(name);
         Optional.ofNullable(jobs.get(name))
                 .ifPresent(job -> job.withdraw(timeAfterRemoval(job.definition.options()), nowNanos));
+    }
+
+    /**
+     * Reports that the caller has interrupted a run because its job was removed. Must be called before the run's
+     * completion is reported.
+     */
+    public void interruptedByRemoval(String name) {
+        localRun(name).ifPresent(LocalRun::withdraw);
     }
 
     /**
@@ -538,7 +546,8 @@ public final class ScheduleRules {
                     true,
                     next.attempt().begun(job.definition.options(), wall),
                     earlier.limitedTo(historySize(snapshot)),
-                    entry.run().flatMap(ScheduledRun::failingSince));
+                    entry.run().flatMap(ScheduledRun::failingSince),
+                    false);
             RunTiming timing = timingOfClaim(job, next.due(), snapshot);
             job.claimed(entry.runRevision(), nowNanos, timing);
             decisions.add(new JobDecision.ClaimRun(

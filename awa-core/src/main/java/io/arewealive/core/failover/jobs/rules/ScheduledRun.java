@@ -27,6 +27,8 @@ import java.util.OptionalLong;
  * @param earlier the runs before this run
  * @param failingSince when the job began to fail: the start time of the first failed run since the last success; empty
  *     if there is none. A run counts only if it hung, or if it failed with no retry left
+ * @param isWithdrawn whether the application interrupted the run by closing the job's registration. Such a run is stored
+ *     as failed, but does not mark the job as failing
  */
 public record ScheduledRun(
         String schedule,
@@ -41,7 +43,8 @@ public record ScheduledRun(
         boolean isLeased,
         Attempt attempt,
         RunHistory earlier,
-        Optional<Instant> failingSince) {
+        Optional<Instant> failingSince,
+        boolean isWithdrawn) {
 
     /** Returns true if both objects describe the same attempt of the same run, regardless of its state. */
     boolean isSameAs(ScheduledRun other) {
@@ -67,7 +70,8 @@ public record ScheduledRun(
                 isLeased,
                 attempt,
                 earlier,
-                failingSince);
+                failingSince,
+                isWithdrawn);
     }
 
     ScheduledRun endedAs(Optional<String> failure, Attempt result, Instant when) {
@@ -85,12 +89,44 @@ public record ScheduledRun(
                 isLeased,
                 result,
                 earlier,
-                failingSince);
+                failingSince,
+                isWithdrawn);
     }
 
     ScheduledRun withFailingSince(Optional<Instant> time) {
         return new ScheduledRun(
-                schedule, due, node, name, start, state, began, ended, message, isLeased, attempt, earlier, time);
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                state,
+                began,
+                ended,
+                message,
+                isLeased,
+                attempt,
+                earlier,
+                time,
+                isWithdrawn);
+    }
+
+    ScheduledRun withdrawn() {
+        return new ScheduledRun(
+                schedule,
+                due,
+                node,
+                name,
+                start,
+                state,
+                began,
+                ended,
+                message,
+                isLeased,
+                attempt,
+                earlier,
+                failingSince,
+                true);
     }
 
     ScheduledRun withoutHistory(Optional<String> text) {
@@ -107,7 +143,8 @@ public record ScheduledRun(
                 isLeased,
                 attempt,
                 earlier.limitedTo(0),
-                failingSince);
+                failingSince,
+                isWithdrawn);
     }
 
     /**
@@ -131,10 +168,9 @@ public record ScheduledRun(
     /** Returns a description for operators if the run failed or its outcome is unknown. */
     Optional<String> problem() {
         String repetition = attempt.repeatAt().isPresent() ? "; attempt " + (attempt.number() + 1) + " follows" : "";
-        return switch (state) {
-            case FAILED, UNKNOWN -> Optional.of(describeFailure(state, due, name, message) + repetition);
-            case RUNNING, DONE -> Optional.empty();
-        };
+        return state == RunState.RUNNING || jobState() == JobState.WAITING
+                ? Optional.empty()
+                : Optional.of(describeFailure(state, due, name, message) + repetition);
     }
 
     static String describeFailure(RunState outcome, Instant due, String node, Optional<String> message) {
@@ -149,8 +185,12 @@ public record ScheduledRun(
         return switch (state) {
             case RUNNING -> JobState.RUNNING;
             case DONE -> JobState.WAITING;
-            case FAILED -> isRepeated ? JobState.RETRYING : JobState.FAILED;
+            case FAILED -> isRepeated ? JobState.RETRYING : stateAfterFailure();
             case UNKNOWN -> isRepeated ? JobState.RETRYING : JobState.LOST;
         };
+    }
+
+    private JobState stateAfterFailure() {
+        return isWithdrawn && failingSince.isEmpty() ? JobState.WAITING : JobState.FAILED;
     }
 }

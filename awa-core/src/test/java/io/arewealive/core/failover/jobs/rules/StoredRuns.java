@@ -44,7 +44,8 @@ final class StoredRuns {
                 true,
                 Attempt.FIRST.repeatedAt(Optional.of(DUE)),
                 RunHistory.EMPTY,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     static JobEntry entry(ScheduledRun run, Optional<RunLease> lease) {
