@@ -54,6 +54,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jspecify.version>1.0.1</jspecify.version>
     <spring-boot.version>3.5.16</spring-boot.version>
+    <spring.version>6.2.19</spring.version>
     <spring-boot-4.version>4.0.10</spring-boot-4.version>
     <micrometer.version>1.15.12</micrometer.version>
     <tomcat.version>10.1.55</tomcat.version>
@@ -241,6 +242,11 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-actuator</artifactId>
         <version>${spring-boot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-tx</artifactId>
+        <version>${spring.version}</version>
       </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>

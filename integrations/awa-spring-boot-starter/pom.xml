@@ -43,7 +43,7 @@
       <artifactId>spring-boot-starter</artifactId>
     </dependency>
 
-    <!-- Used if the application has them: the health API of Spring Boot 3 and 4 with its annotations, metrics, and servlets. -->
+    <!-- Used if the application has them: the health API of Spring Boot 3 and 4 with its annotations, metrics, servlets, and transactions. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
@@ -67,6 +67,11 @@
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
       <scope>provided</scope>
     </dependency>
 

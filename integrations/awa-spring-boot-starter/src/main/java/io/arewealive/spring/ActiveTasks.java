@@ -67,6 +67,7 @@ final class ActiveTasks {
     private final AtomicBoolean isKeptAlive = new AtomicBoolean();
     private final Set<Problem> mistakes = new CopyOnWriteArraySet<>();
     private final SkippedCalls skipped;
+    private final TaskInvocations invocations;
     private boolean isReplaced;
 
     /** The running calls of {@link LeaderOnly} methods, counted by leadership name. */
@@ -85,6 +86,7 @@ final class ActiveTasks {
         this.resolver = resolver;
         this.environment = environment;
         this.skipped = new SkippedCalls(awa);
+        this.invocations = beans.getBean(TaskProxyPostProcessor.class).invocations();
     }
 
     void register() {
@@ -288,8 +290,9 @@ final class ActiveTasks {
         }
         Leadership leadership = leadership(name);
         whileLeader.add(leadership);
-        leadership.whileLeader(
-                token -> calls.run("the leader task " + name, () -> task.invokeUnscoped(token, leadership::isLeader)));
+        leadership.whileLeader(token -> calls.run(
+                "the leader task " + name,
+                () -> invocations.run(task.method(), () -> task.invokeUnscoped(token, leadership::isLeader))));
     }
 
     private void schedule(TaskMethod<ClusterScheduled> task) {
@@ -314,7 +317,8 @@ final class ActiveTasks {
         for (JobInterceptor interceptor : interceptors(task)) {
             options = options.withInterceptor(interceptor);
         }
-        JobTask job = run -> task.invoke(task.takes(JobRun.class) ? run : run.due());
+        JobTask job =
+                run -> invocations.run(task.method(), () -> task.invoke(task.takes(JobRun.class) ? run : run.due()));
         jobs.put(name, awa.schedule(name, schedule, options, job));
     }
 

@@ -93,4 +93,9 @@ public final class AwaAutoConfiguration {
     static LeaderOnlyPostProcessor awaLeaderOnlyPostProcessor(ObjectProvider<TaskLifecycle> lifecycle) {
         return new LeaderOnlyPostProcessor(lifecycle);
     }
+
+    @Bean
+    static TaskProxyPostProcessor awaTaskProxyPostProcessor() {
+        return new TaskProxyPostProcessor();
+    }
 }

@@ -26,8 +26,8 @@ import java.lang.annotation.Target;
  * <p>Micrometer observes each run like a {@code @Scheduled} method, and all {@link io.arewealive.failover.JobInterceptor} beans are applied
  * to it.
  *
- * <p>At shutdown, a run in progress has nine tenths of {@code spring.lifecycle.timeout-per-shutdown-phase} to finish. A run can be
- * interrupted, and {@code @Transactional} commits on an {@link InterruptedException} unless you set {@code rollbackFor}.
+ * <p>At shutdown, a run in progress has nine tenths of {@code spring.lifecycle.timeout-per-shutdown-phase} to finish. If a
+ * {@code @Transactional} method fails because it was interrupted, its transaction is rolled back, unless {@code noRollbackFor} applies.
  *
  * @see io.arewealive.failover.Failover#schedule
  */

@@ -22,6 +22,9 @@ import java.lang.annotation.Target;
  * <p>The instance becomes a candidate once the application is ready. The method must return {@code void}, and must not be private, static
  * or final. It may have a {@code long} parameter for the fencing token.
  *
+ * <p>If a {@code @Transactional} method fails because it was interrupted, its transaction is rolled back, unless {@code noRollbackFor}
+ * applies.
+ *
  * @see io.arewealive.failover.Leadership#whileLeader
  */
 @Documented

@@ -29,9 +29,7 @@ class InterruptedRunsTest {
         cluster.a.rules.ended(JobCluster.JOB, Optional.of(new InterruptedException().toString()), cluster.now());
         cluster.run(500);
 
-        assertTrue(
-                failure(cluster).matches(".*retries do not apply.*deployment.*withRerunIfLost.*rollbackFor"),
-                failure(cluster));
+        assertTrue(failure(cluster).matches(".*retries do not apply.*deployment.*withRerunIfLost.*"), failure(cluster));
     }
 
     @Test

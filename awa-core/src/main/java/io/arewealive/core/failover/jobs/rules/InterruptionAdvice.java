@@ -29,10 +29,6 @@ final class InterruptionAdvice {
             text.add((options.retries() > 0 ? "retries do not apply: " : "") + "to repeat a run after "
                     + (cause == Interruption.STOPPED ? "a deployment" : "an outage") + ", use withRerunIfLost()");
         }
-        if (thrown.filter(each -> each.startsWith(InterruptedException.class.getName()))
-                .isPresent()) {
-            text.add("Spring's @Transactional commits on this exception unless it has rollbackFor");
-        }
         return text.toString();
     }
 
