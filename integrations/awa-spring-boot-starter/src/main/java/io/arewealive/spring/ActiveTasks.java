@@ -109,7 +109,7 @@ final class ActiveTasks {
 
     private void register(String bean, Class<?> type) {
         findNew(bean, type, LeaderOnly.class).forEach(task -> {
-            checkAnnotations(task);
+            checkAsync(task);
             TaskWarnings.checkProfile(task);
             TaskWarnings.checkFirstCall(task, resolver);
             skipped.of(task.method(), leadership(task.annotation()).name());
@@ -121,12 +121,10 @@ final class ActiveTasks {
         }
     }
 
-    private void checkAnnotations(TaskMethod<?> task) {
-        for (Problem problem : TaskProblems.ofAnnotations(task)) {
-            if (mistakes.add(problem)) {
-                TaskWarnings.log(task, problem);
-            }
-        }
+    private void checkAsync(TaskMethod<?> task) {
+        TaskProblems.ofWovenAsync(task, beans)
+                .filter(mistakes::add)
+                .ifPresent(problem -> TaskWarnings.log(task, problem));
     }
 
     /** Returns the problems of methods that are skipped or not protected. */
@@ -155,6 +153,10 @@ final class ActiveTasks {
     }
 
     void proceedIfLeader(Method method, LeaderOnly annotation, MethodInvocation invocation) throws Throwable {
+        if (invocations.isTask(invocation)) { // AWA has already chosen this instance for the job or leader task
+            invocation.proceed();
+            return;
+        }
         calls.run("the method " + invocation.getMethod().getName(), () -> {
             Leadership leadership = leadership(annotation);
             leaderCalls.runEvenIfClosed(leadership.name(), () -> {
@@ -279,7 +281,7 @@ final class ActiveTasks {
 
     private void runWhileLeader(TaskMethod<WhileLeader> task) {
         task.requireOptionalParameter(long.class);
-        checkAnnotations(task);
+        checkAsync(task);
         String name = resolver.apply(task.annotation().value());
         String group = resolver.apply(task.annotation().balancingGroup());
         if (!group.isEmpty() && !groups.computeIfAbsent(name, unused -> group).equals(group)) {
@@ -311,7 +313,8 @@ final class ActiveTasks {
             throw new IllegalStateException(
                     task.description() + " must have a unique name, but another job is named " + name);
         }
-        checkAnnotations(task);
+        new SpringSchedules(beans, resolver).check(task); // a lazy bean's class may not have been known at startup
+        checkAsync(task);
         TaskWarnings.checkZone(task, attributes, ZoneId.systemDefault());
         JobOptions options = attributes.options().withStopTimeout(stopTimeout(environment));
         for (JobInterceptor interceptor : interceptors(task)) {

@@ -23,6 +23,9 @@ import java.lang.annotation.Target;
  * <p>The method must return {@code void}, and must not be private, static or final. It may have one parameter: an {@link java.time.Instant}
  * for the scheduled time, or a {@link io.arewealive.failover.JobRun}, which also provides the attempt number and the fencing token.
  *
+ * <p>{@code @Async} and {@link LeaderOnly} on the same method do not apply to the job's runs, only to the application's own calls. Startup
+ * fails if Spring also schedules the method because of {@code @Scheduled}.
+ *
  * <p>Micrometer observes each run like a {@code @Scheduled} method, and all {@link io.arewealive.failover.JobInterceptor} beans are applied
  * to it.
  *

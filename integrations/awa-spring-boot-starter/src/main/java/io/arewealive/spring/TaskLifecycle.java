@@ -52,12 +52,13 @@ final class TaskLifecycle
     }
 
     /**
-     * Fails the startup if a {@link LeaderOnly} method cannot be intercepted by a proxy. Otherwise Spring's scheduler
-     * would call that method on every instance.
+     * Fails the startup if a {@link LeaderOnly} method cannot be intercepted by a proxy, or if Spring also schedules a
+     * job. Otherwise Spring's scheduler would call that method on every instance.
      */
     @Override
     public void afterSingletonsInstantiated() {
         TaskMethod.findAll(beans, LeaderOnly.class);
+        new SpringSchedules(beans, this::resolve).checkAll();
     }
 
     List<String> jobNames() {

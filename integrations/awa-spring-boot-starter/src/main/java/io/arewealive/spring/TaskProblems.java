@@ -4,12 +4,12 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
-import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /**
  * Creates the problems of individual annotated methods. All instances use the same subject for a method, so that they
@@ -31,28 +31,18 @@ final class TaskProblems {
     }
 
     /**
-     * Returns a problem for each annotation, such as {@code @Async}, that keeps the method's AWA annotation from
-     * working as intended.
+     * Returns a problem if AspectJ has woven {@code @Async} into the method. {@link AsyncUnlessTask} can adapt only a
+     * proxy.
      */
-    static List<Problem> ofAnnotations(TaskMethod<?> task) {
-        Method method = task.method();
-        List<Problem> problems = new ArrayList<>();
-        if (Stream.of(method, task.type()).anyMatch(each -> AnnotatedElementUtils.hasAnnotation(each, Async.class))) {
-            problems.add(unprotected(
-                    method,
-                    "is @Async: the call returns at once, so its work can overlap on several instances, and failures go unnoticed",
-                    "remove @Async"));
-        }
-        if (task.annotation() instanceof ClusterScheduled) {
-            if (AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)) {
-                problems.add(skipped(
-                        method,
-                        "is also @LeaderOnly, so a run of its job on another instance does nothing and counts as a success",
-                        "remove @LeaderOnly"));
-            } else if (AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)) {
-                problems.add(unprotected(method, "is also @Scheduled, so every instance runs it", "remove @Scheduled"));
-            }
-        }
-        return problems;
+    static Optional<Problem> ofWovenAsync(TaskMethod<?> task, BeanFactory beans) {
+        boolean isWoven = beans.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME)
+                && Stream.of(task.method(), task.type())
+                        .anyMatch(each -> AnnotatedElementUtils.hasAnnotation(each, Async.class));
+        return isWoven
+                ? Optional.of(unprotected(
+                        task.method(),
+                        "is @Async in AspectJ mode: the call returns at once, so its work can overlap on several instances, and failures go unnoticed",
+                        "remove @Async"))
+                : Optional.empty();
     }
 }

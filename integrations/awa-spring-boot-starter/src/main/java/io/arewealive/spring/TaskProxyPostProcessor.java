@@ -42,6 +42,9 @@ final class TaskProxyPostProcessor implements SmartInstantiationAwareBeanPostPro
         if (hasTask && hasTransactions) {
             RollbackOnInterrupt.addTo(proxy, invocations);
         }
+        if (hasTask || has(type, LeaderOnly.class)) {
+            AsyncUnlessTask.addTo(proxy, invocations);
+        }
     }
 
     private static boolean has(Class<?> type, Class<? extends Annotation> annotation) {

@@ -24,10 +24,9 @@ class StartWarningsIT {
         @Async
         @ClusterScheduled(name = "background", fixedRate = "1h")
         @LeaderOnly
-        void background() {}
+        void harmlessCombination() {}
 
         @ClusterScheduled(name = "nightly", cron = "0 0 2 * * */2")
-        @Scheduled(cron = "@daily")
         void nightly() {}
 
         @LeaderOnly
@@ -61,11 +60,8 @@ class StartWarningsIT {
 
         for (String text : List.of(
                 "spring.application.name is not set",
-                "background() is @Async",
                 "nightly() has no zone",
                 "rare() is first called",
-                "background() is also @LeaderOnly",
-                "nightly() is also @Scheduled",
                 "is due on different days")) {
             assertTrue(output.getAll().contains(text), text);
         }
@@ -77,7 +73,6 @@ class StartWarningsIT {
         void clean() {}
     }
 
-    @Async
     @Profile("worker")
     static class WorkerCleaner extends Cleaner {}
 
@@ -91,7 +86,7 @@ class StartWarningsIT {
                     "spring.application.name=订单-service");
         }
 
-        for (String text : List.of("clean() is @Async", "its own leadership name", "the cluster is named service")) {
+        for (String text : List.of("its own leadership name", "the cluster is named service")) {
             assertTrue(output.getAll().contains(text), text);
         }
     }

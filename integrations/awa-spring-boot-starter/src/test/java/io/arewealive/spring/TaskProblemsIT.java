@@ -22,7 +22,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.Async;
-import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.stereotype.Component;
 
 /** The status reports annotated methods that do not run, or run without protection. */
 class TaskProblemsIT {
@@ -211,31 +212,25 @@ class TaskProblemsIT {
         }
     }
 
-    static class Mistakes {
+    /** Has the name of the bean that {@code @EnableAsync} defines in AspectJ mode. */
+    @Component(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME)
+    static class AsyncAspect {}
+
+    static class Background {
         @Async
         @LeaderOnly
         void background() {}
-
-        @ClusterScheduled(name = "twice", cron = "@daily")
-        @Scheduled(cron = "@daily")
-        void twice() {}
-
-        @ClusterScheduled(name = "guarded", cron = "@daily")
-        @LeaderOnly
-        void guarded() {}
 
         @ClusterScheduled(name = "correct", cron = "@daily")
         void correct() {}
     }
 
     @Test
-    void annotationsThatDefeatEachOtherAreReported() {
-        Awa awa = applications.start(List.of(Mistakes.class), "awa.first=true").getBean(Awa.class);
+    void asyncMethodIsReportedInAspectJMode() {
+        Awa awa = applications
+                .start(List.of(AsyncAspect.class, Background.class), "awa.first=true")
+                .getBean(Awa.class);
 
-        awaitProblems(
-                awa,
-                "warning task-skipped method Mistakes.guarded",
-                "warning task-unprotected method Mistakes.background",
-                "warning task-unprotected method Mistakes.twice");
+        awaitProblems(awa, "warning task-unprotected method Background.background");
     }
 }
