@@ -2,6 +2,8 @@ package io.arewealive.core.failover.jobs.rules;
 
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,6 +21,10 @@ final class RunQueue {
     private final Set<String> admitted = new HashSet<>();
 
     private final Set<String> running = new HashSet<>();
+
+    /** The jobs whose run is claimed, but has not started. */
+    private final Set<String> claimed = new LinkedHashSet<>();
+
     private OptionalLong limit = OptionalLong.empty();
 
     /** The job to which {@link #advance} is currently offering a slot; empty at other times. */
@@ -82,6 +88,7 @@ final class RunQueue {
         Optional<LocalRun> open = local.filter(run -> !run.hasEnded());
         update(admitted, job, isClaiming || open.isPresent());
         update(running, job, open.filter(LocalRun::hasBegun).isPresent());
+        update(claimed, job, open.isPresent() && !running.contains(job));
     }
 
     private static void update(Set<String> jobs, String job, boolean isMember) {
@@ -92,8 +99,16 @@ final class RunQueue {
         }
     }
 
-    /** Evaluates the waiting jobs, oldest first, while a slot is free and the write limit permits a claim. */
+    /**
+     * Offers the free slots to the runs that are already claimed. Then evaluates the waiting jobs, oldest first, while a
+     * slot is free and the write limit permits a claim.
+     */
     void advance(WriteLimit writes, Consumer<String> evaluate) {
+        for (String job : List.copyOf(claimed)) {
+            if (mayBegin()) {
+                evaluate.accept(job);
+            }
+        }
         while (!waiting.isEmpty() && admitted.size() < limit.orElseThrow() && writes.hasRoom()) {
             offered = waiting.firstJob();
             evaluate.accept(offered);
