@@ -109,11 +109,17 @@ public final class Statuses {
     }
 
     public static ClusterStatus cluster(List<NodeStatus> nodes, boolean synced, boolean quorum, Problem... problems) {
+        return seenBy(new NodeId(new UUID(1, 1)), nodes, synced, quorum, problems);
+    }
+
+    /** A cluster whose status was read on the node with this id. */
+    public static ClusterStatus seenBy(
+            NodeId viewer, List<NodeStatus> nodes, boolean synced, boolean quorum, Problem... problems) {
         return new ClusterStatus(
                 "orders",
                 NOON,
                 "db-1",
-                new NodeId(new UUID(1, 1)),
+                viewer,
                 17,
                 ChangeHash.EMPTY,
                 synced,

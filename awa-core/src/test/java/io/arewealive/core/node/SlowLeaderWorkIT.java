@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
-import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.failover.Leadership;
 import io.arewealive.kv.KvWrite;
@@ -192,16 +191,16 @@ class SlowLeaderWorkIT {
             Leadership next = observer.leadership("export");
 
             awaiting()
-                    .atMost(Duration.ofMinutes(3))
+                    .atMost(Duration.ofMinutes(2))
                     .until(
                             () -> observer.events().since(EventStream.CLUSTER, 0, 1_000).stream()
                                     .filter(event -> event.severity() == Severity.CRITICAL
                                             && event.details()
                                                     .containsValue(ProblemCode.LEADER_TASK_NOT_STOPPED.word()))
-                                    .map(Event::subject)
+                                    .map(event -> event.message().replaceFirst(":.*", ""))
                                     .sorted()
                                     .toList(),
-                            List.of("leadership export", "leadership import")::equals);
+                            List.of("leadership export on stuck", "leadership import on stuck")::equals);
             assertFalse(next.isLeader());
             steps.forceTermination();
             awaiting().until(next::isLeader);

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reports the leader tasks that have failed or that do not stop. Every node reports these problems, regardless of which
- * node runs the task.
+ * Reports the leader tasks that have failed or that do not stop. Every node reports a failed task. A task that
+ * does not stop is reported by its own node, whose alert report then reaches the other nodes.
  */
 public final class LeaderTaskProblems {
 
@@ -42,6 +42,7 @@ public final class LeaderTaskProblems {
         LeadershipStates.of(records).leaderships().forEach((name, state) -> {
             state.held()
                     .filter(held -> held.holder().isStopOverdue() && !isReportedElsewhere.test(name))
+                    .filter(held -> held.holder().node().equals(status.viewerId()))
                     .ifPresent(held -> problems.add(notStopped(name, held, wording)));
             if (state.candidates().stream()
                     .anyMatch(each -> !each.shownFailure().isEmpty())) {

@@ -20,6 +20,7 @@ import io.arewealive.core.remedy.Wording;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -343,12 +344,14 @@ class BalancingGroupTest {
         return problems(online).stream().map(Problem::severity).toList();
     }
 
+    /** Returns the problems that the oldest instance reports. */
     private List<Problem> problems(Instance... online) {
         List<NodeStatus> nodes = Stream.of(online)
                 .map(each -> NodeStatus.COLUMNS.with(
                         Statuses.node(each.name, NodeState.ONLINE, ""), Map.of("id", each.id.toString())))
                 .toList();
-        return LeaderTaskProblems.of(records.snapshot(), Statuses.cluster(nodes), name -> false, Wording.COMMANDS);
+        ClusterStatus status = Statuses.seenBy(instances.get(0).id, nodes, true, true);
+        return LeaderTaskProblems.of(records.snapshot(), status, name -> false, Wording.COMMANDS);
     }
 
     /** Ends a lease after its time, unless it is renewed. */
