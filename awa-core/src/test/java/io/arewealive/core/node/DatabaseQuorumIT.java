@@ -163,7 +163,9 @@ class DatabaseQuorumIT {
             assertFalse(nodes.get(1).keyValue().set("key", KvValue.of("value")).isDone());
         }
 
-        awaitHealthy(nodes);
+        awaiting()
+                .until(() ->
+                        nodes.get(1).keyValue().set("key", KvValue.of("value")).isDone());
         assertEquals(token, leadership.token());
     }
 

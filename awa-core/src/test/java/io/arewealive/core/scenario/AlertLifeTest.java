@@ -349,7 +349,7 @@ class AlertLifeTest {
         cluster.n2.kill();
         cluster.n1.problems.add(
                 new Problem(ProblemCode.DATABASE_UNAVAILABLE, Severity.WARNING, "db", "no database", "start it"));
-        cluster.await(6, 7, inbox::hasMessages);
+        cluster.await(16, 17, inbox::hasMessages);
         assertEquals(
                 new Problem(
                         ProblemCode.NO_QUORUM,

@@ -1,12 +1,12 @@
 package io.arewealive.benchmarks.micro;
 
-import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.MessageCodec;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
+import io.arewealive.core.consensus.step.QuorumNeed;
 import io.arewealive.core.consensus.step.TieBreakerPlace;
 import io.arewealive.core.consensus.step.WriteProgress;
 import io.arewealive.node.ChangeHash;

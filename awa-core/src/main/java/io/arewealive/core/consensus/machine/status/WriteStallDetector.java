@@ -54,9 +54,11 @@ public final class WriteStallDetector {
     public boolean tick() {
         RaftView raft = context.raft();
         boolean hasCommitted = raft.commit() != commit;
-        // A leader whose database is late counts as waiting even if its log is idle, because the next write would wait.
-        boolean isPending = raft.lastIndex() > raft.commit()
-                || (raft.membership().usesDatabase() && raft.database().isLate());
+        // A leader whose database fails counts as waiting even if its log is idle, because the next write would wait.
+        boolean lacksDatabase = raft.membership().usesDatabase()
+                && raft.database().isLate()
+                && !context.discovery().isReached();
+        boolean isPending = raft.lastIndex() > raft.commit() || lacksDatabase;
         long now = context.clock().activeNanos();
         if (hasCommitted || !isPending) {
             waitedNanos = 0;
