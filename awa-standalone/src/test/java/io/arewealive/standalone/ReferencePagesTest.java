@@ -126,7 +126,6 @@ class ReferencePagesTest {
             case QUIET_DEPLOYMENT -> "15 minutes; information until then" + rest;
             case SHORT -> "`awa.notify.hold`" + rest;
             case ANNOUNCED -> "`awa.notify.hold`; 2 minutes more without an event" + rest;
-            case DATABASE_RESTART -> throw new AssertionError("no code has this hold time of its own");
             case RESTART, DEPLOYMENT -> policy.hold().with(Duration.ZERO).toMinutes() + " minutes" + rest;
         };
     }

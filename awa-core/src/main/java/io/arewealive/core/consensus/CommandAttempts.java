@@ -41,7 +41,7 @@ public final class CommandAttempts {
                     id,
                     Refusal.INVALID,
                     id + " is not a command id that AWA has issued, so a retry could be executed twice; this attempt"
-                            + " was not executed. Get an id from newCommandId() or awa changes --new-id");
+                            + " was not executed. Get an id from newCommandId() or with the option --new-id of the command changes");
         }
         begin(id);
         return finish(id, attempt.get());

@@ -13,6 +13,8 @@ import java.time.Duration;
  */
 public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily events) {
 
+    private static final Duration DATABASE_RESTART = Duration.ofSeconds(15);
+
     /** The nodes that know about a problem. */
     public enum Source {
         /** All nodes know about the problem. The Raft leader's view decides. */
@@ -37,11 +39,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
          * event and is not flapping.
          */
         ANNOUNCED(Duration.ZERO),
-        /**
-         * Longer than a restart of the database. It replaces {@link #SHORT} for a quorum that was lost together with the
-         * database.
-         */
-        DATABASE_RESTART(Duration.ofSeconds(15)),
+
         /** Longer than the election, retry or restart that usually resolves such a problem. */
         RESTART(Duration.ofMinutes(2)),
         /** Longer than a deployment, during which the nodes differ. */
@@ -189,6 +187,11 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
             case NO_QUORUM, WRITES_STALLED -> new AlertPolicy(Source.DIRECT, Hold.SHORT, Mute.NODE, EventFamily.NONE);
         };
+    }
+
+    /** Returns the hold time for a quorum that was lost together with the database. It outlasts a database restart. */
+    public static Duration holdWithoutDatabase(Duration notifyHold) {
+        return notifyHold.compareTo(DATABASE_RESTART) > 0 ? notifyHold : DATABASE_RESTART;
     }
 
     /** Returns true if only the affected node knows about such a problem, and stores it for the Raft leader. */

@@ -152,7 +152,7 @@ class KeyValueIT {
         run(0, 2, "changes", "--id", id);
         String arbitrary = UUID.randomUUID().toString();
         LaunchedServer.Result refused = run(1, 1, "kv", "set", "once", "w", "--id", arbitrary);
-        assertTrue(refused.err().contains("awa changes --new-id"), refused::toString);
+        assertTrue(refused.err().contains("--new-id"), refused::toString);
     }
 
     @Test

@@ -37,7 +37,10 @@ public final class DirectAlerts {
             new AlertTracker(policy -> policy.source() == AlertPolicy.Source.DIRECT, Integer.MAX_VALUE, Duration.ZERO);
     private AlertLog log = AlertLog.EMPTY;
     private boolean hasHadQuorum;
-    private AlertPolicy.Hold quorumHold = AlertPolicy.Hold.SHORT;
+
+    /** Whether the database has been unavailable since this node last had a quorum. */
+    private boolean hasLostDatabase;
+
     private String lastSharedId = "";
     private final Set<NodeId> observers = new HashSet<>();
     /**
@@ -105,14 +108,13 @@ public final class DirectAlerts {
         if (isRestored && !hasHadQuorum) {
             return;
         }
-        if (status.quorum()) {
-            quorumHold = AlertPolicy.Hold.SHORT;
-        } else if (now.problems().stream().anyMatch(each -> each.code() == ProblemCode.DATABASE_UNAVAILABLE)) {
-            quorumHold = AlertPolicy.Hold.DATABASE_RESTART;
-        }
+        hasLostDatabase = !status.quorum()
+                && (hasLostDatabase
+                        || now.problems().stream().anyMatch(each -> each.code() == ProblemCode.DATABASE_UNAVAILABLE));
+        Duration usual = hasLostDatabase ? AlertPolicy.holdWithoutDatabase(now.notifyHold()) : now.notifyHold();
         // Use a longer hold time, which is how long a problem must last to raise an alert, until this node has had its
         // first quorum. A starting node must wait for the other nodes, for example after a power failure.
-        Duration hold = (hasHadQuorum ? quorumHold : AlertPolicy.Hold.RESTART).with(now.notifyHold());
+        Duration hold = hasHadQuorum ? usual : AlertPolicy.Hold.RESTART.with(usual);
         var observation = new ObservedProblems(
                 problems(status, now.problems(), isReportedByCluster), hold, now.nanos(), now.time());
         Changes changes = tracker.step(observation, List.of(), log.openReports(), any -> true);

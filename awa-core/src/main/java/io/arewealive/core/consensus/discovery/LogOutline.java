@@ -82,7 +82,7 @@ public record LogOutline(Epoch epoch, long baseIndex, long commit, long lastInde
 
     /**
      * Returns the committed entries on both sides of each change of term that follows a known entry. If the change has
-     * been compacted, the oldest remaining position stands in for it.
+     * been compacted, the oldest remaining position is used instead.
      */
     List<LogPosition> termBoundsAfter(Optional<LogPosition> known) {
         long knownTerm = known.filter(entry -> entry.epoch().equals(epoch))

@@ -208,7 +208,7 @@ final class DiscoveryEntries {
 
     /**
      * Returns the changes that let this node form the cluster. They fail if a node that is left behind has renewed its entry
-     * meanwhile, because that renewal lets the node go on working.
+     * meanwhile, because that renewal lets the node keep working.
      */
     List<RowChange> claim(ClusterEntry next, Duration timeout) {
         List<RowChange> changes = new ArrayList<>(delete(this::isLeftBehind));

@@ -22,7 +22,7 @@ public final class LogNotices {
     private final Quorum quorum;
     private boolean isQuorumReported;
     private boolean isAlertPending;
-    private AlertPolicy.Hold hold = AlertPolicy.Hold.SHORT;
+    private boolean hasLostDatabase;
     private long delayAtQuorumNanos;
     private long lastQuorumNanos;
     private Optional<NodeId> reportedLeader = Optional.empty();
@@ -64,7 +64,7 @@ public final class LogNotices {
             lastQuorumNanos = context.nanos();
             delayAtQuorumNanos = context.clock().totalDelayNanos();
             isAlertPending = false;
-            hold = AlertPolicy.Hold.SHORT;
+            hasLostDatabase = false;
             if (!isQuorumReported) {
                 reportQuorum(true, Severity.INFO);
             }
@@ -76,19 +76,16 @@ public final class LogNotices {
             reportQuorum(false, Severity.INFO);
             isAlertPending = true;
         }
-        if (context.raft().membership().usesDatabase() && !context.discovery().isReached()) {
-            hold = AlertPolicy.Hold.DATABASE_RESTART;
-        }
+        hasLostDatabase |= context.raft().membership().usesDatabase()
+                && !context.discovery().isReached();
+        Duration notifyHold = context.state().replicatedSettings().notifyHold();
+        Duration hold = hasLostDatabase ? AlertPolicy.holdWithoutDatabase(notifyHold) : notifyHold;
         boolean quiet = context.state()
                 .failureDecisions()
                 .maintenances()
                 .ofCluster(context.wallMillis())
                 .isPresent();
-        if (isAlertPending
-                && !quiet
-                && missed
-                        >= hold.with(context.state().replicatedSettings().notifyHold())
-                                .toNanos()) {
+        if (isAlertPending && !quiet && missed >= hold.toNanos()) {
             reportQuorum(false, Severity.CRITICAL);
             isAlertPending = false;
         }
