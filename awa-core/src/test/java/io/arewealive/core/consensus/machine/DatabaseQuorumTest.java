@@ -349,6 +349,22 @@ class DatabaseQuorumTest {
     }
 
     @Test
+    void tokensIncreaseWhenAPartitionedVoterTakesOverARestoredDatabase() {
+        form(2);
+        SimDatabase dump = database.copy();
+        database.disconnect(2);
+        cluster.network.cut(1, 2);
+        cluster.run(SOON);
+        long lost = grant(1);
+        lose(1);
+        database.load(dump);
+        database.cutOff.clear();
+        cluster.run(SOON);
+
+        assertTrue(grant(2) > lost);
+    }
+
+    @Test
     void singleInstanceRefillsAnEmptiedDatabaseAtItsStart() {
         form(1);
         cluster.stop(1);
@@ -532,6 +548,13 @@ class DatabaseQuorumTest {
         return cluster.client
                 .writeAndWait(number, new KvWrite.Set(key, KvValue.of("value"), 0))
                 .isDone();
+    }
+
+    private long grant(int number) {
+        return cluster.client
+                .writeAndWait(number, new KvWrite.Grant(LONG))
+                .orElseThrow()
+                .lease();
     }
 
     private boolean has(int number, String key) {

@@ -95,13 +95,12 @@ public final class LeaderDuties implements MachinePart {
      * Raises the fencing tokens to a minimum that is derived from the wall clock. Call before a new leader submits any
      * other command.
      *
-     * <p>The tokens are raised only if this leader uses the log in the database, and has not caught up since startup.
-     * Such a leader may have loaded its log from a restored database, which may lack the latest tokens.
+     * <p>The tokens are raised only if this leader uses the log in the database. An earlier leader may have granted
+     * tokens that this node has never seen, and that the database has lost in a restore.
      */
     public void raiseTokens() {
         if (context.isLeader()
                 && context.raft().membership().usesDatabase()
-                && !context.member().isCaughtUp()
                 && context.discovery().hasLog()) {
             submissions.submitAsLeader(AUTHOR, new Command.RaiseTokens(FencingTokens.floorAt(context.wallMillis())));
         }
