@@ -1,6 +1,7 @@
 package io.arewealive.core.node;
 
 import static io.arewealive.core.node.ApplicationFixture.awaitProblem;
+import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -85,8 +86,7 @@ class SameNameClusterIT {
 
         Awa waiting = application.start(instanceIn("green"));
 
-        Problem problem = awaitProblem(waiting, ProblemCode.NOT_JOINED);
-        assertTrue(problem.message().contains("would start a second cluster"), problem::message);
+        awaiting().until(() -> waiting.status().problems().toString().contains("would start a second cluster"));
         assertEquals(0, application.count("green.awa_discovery"));
     }
 
