@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.database;
 
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class PoolEviction {
     public static boolean isSupported(Connection connection) {
         return DISCARD_ABORTED.stream().anyMatch(connection.getClass().getName()::startsWith)
                 || isOfAgroal(connection)
-                || unwrap(connection, OF_TOMCAT).isPresent()
+                || inTomcat(connection).isPresent()
                 || unwrap(connection, OF_DBCP).isPresent();
     }
 
@@ -44,7 +45,7 @@ public final class PoolEviction {
                 handler.getClass().getMethod("setFlushOnly").invoke(handler);
                 return; // Do not abort: before version 3.2, Agroal permanently loses the slot of an aborted connection.
             }
-            Optional<Object> pooled = unwrap(connection, OF_TOMCAT);
+            Optional<Object> pooled = inTomcat(connection);
             if (pooled.isPresent()) {
                 pooled.get().getClass().getMethod("setDiscarded", boolean.class).invoke(pooled.get(), true);
             }
@@ -57,6 +58,29 @@ public final class PoolEviction {
         } catch (SQLException | ReflectiveOperationException | RuntimeException | AbstractMethodError e) {
             // createStatement() is expected to fail. If an earlier call failed instead, the pool's own validation has
             // to detect the broken connection.
+        }
+    }
+
+    /** Recent versions of Tomcat's pool unwrap only to their proxy, whose last interceptor has the pooled connection. */
+    private static Optional<Object> inTomcat(Connection connection) {
+        return unwrap(connection, OF_TOMCAT)
+                .or(() -> unwrap(connection, "javax.sql.PooledConnection")
+                        .filter(proxy -> Proxy.isProxyClass(proxy.getClass()))
+                        .flatMap(proxy -> behindInterceptors(Proxy.getInvocationHandler(proxy))));
+    }
+
+    private static Optional<Object> behindInterceptors(Object interceptor) {
+        try {
+            Object next = interceptor.getClass().getMethod("getNext").invoke(interceptor);
+            return next != null
+                    ? behindInterceptors(next)
+                    : Optional.ofNullable(interceptor
+                                    .getClass()
+                                    .getMethod("getConnection")
+                                    .invoke(interceptor))
+                            .filter(pooled -> pooled.getClass().getName().equals(OF_TOMCAT));
+        } catch (ReflectiveOperationException e) {
+            return Optional.empty(); // the proxy belongs to another library
         }
     }
 
