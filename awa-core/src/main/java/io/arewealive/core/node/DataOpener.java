@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.storage.log.DataPermissions;
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
@@ -53,6 +54,7 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
                 .flatMap(DatabaseCheck::content);
         DataDirectory data = open();
         DefaultDirectory.of(config).ifPresent(DefaultDirectory::hideFromGit);
+DefaultDirectory.of(config).map(DefaultDirectory::former).ifPresent(DataPermissions::restrict);
         Optional<UUID> registered = table.flatMap(DiscoveryView::cluster).map(ClusterEntry::clusterId);
         Optional<UUID> own = data.identity().clusterId();
         if (replaceable.isEmpty() || registered.isEmpty() || own.isEmpty()) {

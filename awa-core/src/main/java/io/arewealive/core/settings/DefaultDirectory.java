@@ -52,8 +52,13 @@ public record DefaultDirectory(Path path) {
      * Moves this node's data directory, which must be closed, to {@code awa-data/.former}, and returns the new path.
      */
     public Path setAside(NodeId node) throws IOException {
-        Path previous = Files.createDirectories(root().resolve(".former"));
+        Path previous = Files.createDirectories(former());
         return BusyFiles.move(path, previous.resolve(node.toString()), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Returns the parent of the directories that have been set aside. It may not exist. */
+    public Path former() {
+        return root().resolve(".former");
     }
 
     private Path root() {

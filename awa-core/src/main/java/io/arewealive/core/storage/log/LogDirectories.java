@@ -18,19 +18,23 @@ final class LogDirectories {
     private LogDirectories() {}
 
     /**
-     * Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their
-     * directories.
+     * Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their directories. Other users lose their access to the data directory before anything is written to the log.
      */
     static Path of(Path directory, Epoch epoch) throws IOException {
-        return Files.createDirectories(
+        Path log = Files.createDirectories(
                 directory.resolve(epoch.equals(Epoch.FIRST) ? FIRST : FIRST + "." + epoch.number()));
+        DataPermissions.restrict(directory);
+        return log;
+    }
+
+    static boolean isLog(Path entry) {
+        return entry.getFileName().toString().matches(FIRST + "(\\.\\d+)?");
     }
 
     static boolean hasAnyLog(Path directory) throws IOException {
         try (Stream<Path> logs = Files.list(directory)) {
             for (Path log : logs.filter(Files::isDirectory).toList()) {
-                boolean isLog = log.getFileName().toString().matches(FIRST + "(\\.\\d+)?");
-                if (isLog && hasSegments(new RealDisk(log))) {
+                if (isLog(log) && hasSegments(new RealDisk(log))) {
                     return true;
                 }
             }
