@@ -100,7 +100,8 @@ final class ManagedChannel implements FrameLink {
             PeerDiscovery peers = new PeerDiscovery(resolver, lookupThreads, random, threads::nowNanos, viewMode);
             TcpTransport tcp =
                     new TcpTransport(listener, threads, policy, options.keys(), routes, viewMode, peers::unreachable);
-            peers.setOwnAddresses(tcp::isSelf);
+            tcp.setForOneUser(options.keys().isEmpty() && !options.isInsecure());
+peers.setOwnAddresses(tcp::isSelf);
             peers.setConnectedAddresses(tcp::isConnectedTo);
             List<PeerAddress> configured =
                     options.peers().stream().map(PeerAddress::parse).toList();

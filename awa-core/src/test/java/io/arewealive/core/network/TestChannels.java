@@ -167,7 +167,6 @@ public final class TestChannels implements AutoCloseable {
                 options.peers(),
                 timing,
                 options.transport(),
-                hostChannel,
-                options.keys());
+                hostChannel, options.keys(), options.isInsecure());
     }
 }

@@ -1,5 +1,6 @@
 package io.arewealive.core.node;
 
+import io.arewealive.core.network.transport.PeerUsers;
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -165,7 +166,7 @@ class StatusRequestIT {
     }
 
     private static ClusterStatus ask(Optional<ClusterKeys> keys, int port, UUID clusterId) throws IOException {
-        return StatusCodec.decode(new StatusClient(keys, TIMEOUT).ask("127.0.0.1", port, clusterId));
+        return StatusCodec.decode(new StatusClient(keys, PeerUsers.ANY, TIMEOUT).ask("127.0.0.1", port, clusterId));
     }
 
     private static void assertRefused(Optional<ClusterKeys> keys, int port, UUID clusterId, String why) {

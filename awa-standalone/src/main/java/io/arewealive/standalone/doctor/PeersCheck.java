@@ -1,5 +1,6 @@
 package io.arewealive.standalone.doctor;
 
+import io.arewealive.core.network.transport.TcpTable;
 import io.arewealive.core.settings.types.HostPort;
 import io.arewealive.node.Node;
 import io.arewealive.status.ClusterStatus;
@@ -95,8 +96,7 @@ final class PeersCheck {
         if (self.isEmpty()) {
             return Finding.warn(SUBJECT, cannot + "no server is running here", there);
         }
-        Optional<Set<InetAddress>> callers = TcpConnections.to(self.get().port());
-        if (callers.isPresent() && Arrays.stream(addresses).anyMatch(callers.get()::contains)) {
+        if (isConnectedFrom(List.of(addresses), self.get().port())) {
             return Finding.ok(
                     SUBJECT,
                     peer + " has opened a connection to this server, so it can reach port "
@@ -114,6 +114,14 @@ final class PeersCheck {
                                 ? "both nodes use a connection that this server has opened"
                                 : "it has no connection to this server"),
                 there);
+    }
+
+    private static boolean isConnectedFrom(List<InetAddress> addresses, int port) {
+        try {
+            return TcpTable.find(port, entry -> entry.isEstablished() && entry.local().getPort() == port && addresses.contains(entry.remote().getAddress())).isPresent();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static Optional<NodeStatus> self(ClusterStatus status) {

@@ -1,5 +1,7 @@
 package io.arewealive.standalone.elsewhere;
 
+import java.io.IOException;
+import io.arewealive.core.network.transport.PeerUsers;
 import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;
@@ -20,12 +22,14 @@ public final class PeerStatus {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final KnownNodes known;
-    private final String startCommand;
+    private final Path data;
+private final String startCommand;
 
     /** Creates an instance for the cluster that the server of the directory belonged to. */
     public PeerStatus(KnownNodes known, Path data) {
         this.startCommand = Installation.startCommand(data);
         this.known = known;
+this.data = data;
     }
 
     /**
@@ -45,7 +49,13 @@ public final class PeerStatus {
      * the last known status with the reasons.
      */
     public View ask(Optional<ClusterKeys> keys) throws InterruptedException {
-        var client = new StatusClient(keys, TIMEOUT);
+        PeerUsers users;
+        try {
+            users = known.security().equals("loopback") ? PeerUsers.ofOwner(KnownNodes.file(data)) : PeerUsers.ANY;
+        } catch (IOException e) {
+            return lastKnown(e.toString());
+        }
+        var client = new StatusClient(keys, users, TIMEOUT);
         CompletableFuture<Optional<PeerPoll.Response>> self = PeerPoll.self(known, client);
         PeerPoll poll = PeerPoll.of(known, client);
         Optional<PeerPoll.Response> own = awaitBriefly(self);

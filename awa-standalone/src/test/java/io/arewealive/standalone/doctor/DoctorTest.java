@@ -105,17 +105,7 @@ class DoctorTest {
                         .toList());
     }
 
-    @Test
-    void readsRemoteAddressesFromKernelTable() throws Exception {
-        assumeTrue(ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN);
-        String line = "   3: 0100000A:1E78 0200000A:D431 01 00000000:00000000 00:00000000 00000000     0        0 21 1";
-
-        assertEquals(Optional.of(InetAddress.getByName("10.0.0.2")), TcpConnections.remote(line, 7_800));
-        assertEquals(Optional.empty(), TcpConnections.remote(line, 7_801));
-        assertEquals(Optional.empty(), TcpConnections.remote(line.replace(" 01 ", " 0A "), 7_800));
-        String ipv6 = "  0: 0000000000000000FFFF00000100000A:1E78 0000000000000000FFFF00000200000A:D431 01 0:0 0:0 0 0";
-        assertEquals(Optional.of(InetAddress.getByName("10.0.0.2")), TcpConnections.remote(ipv6, 7_800));
-    }
+    
 
     @Test
     void measuresDiskAndLeavesNoFile(@TempDir Path directory) throws Exception {

@@ -1,5 +1,7 @@
 package io.arewealive.standalone.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,14 +23,13 @@ class OtherUsersIT {
 
     private static final String SERVICE = "daemon";
     private static final String OTHER_USER = "nobody";
+    private static final String INSECURE = "-Dawa.security.insecure=true";
+    private static final List<String> AS_SERVICE = List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups");
 
     @Test
     @Tag("long")
     void rejectsOtherUsersAndKeepsServiceFilesReadable(@TempDir Path home) throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root becomes other users");
-        assumeTrue(as(home, SERVICE, "true").code() == 0, "runuser and the user " + SERVICE + " are needed");
-        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
-        assumeTrue(as(home, SERVICE, awa("--version")).code() == 0, SERVICE + " cannot reach the program");
+        openToOtherUsers(home);
         try (LaunchedServer server = new LaunchedServer(home, "db-1")) {
             giveToService(Files.createDirectory(server.data()));
             startAsService(server, "--first");
@@ -51,6 +52,51 @@ class OtherUsersIT {
 
             assertRootChecksPermissionsOfService(server);
         }
+    }
+
+    @Test
+    void nodesWithoutKeysTalkToAnotherUserOnlyIfBothAreInsecure(@TempDir Path home) throws Exception {
+        openToOtherUsers(home);
+        try (LaunchedServer owner = new LaunchedServer(home, "db-1").withoutDatabase();
+                LaunchedServer guest = new LaunchedServer(home, "db-2").withoutDatabase()) {
+            giveToService(Files.createDirectory(guest.data()));
+            owner.start("--first").awaitServing();
+            guest.startBy(AS_SERVICE, "--join", owner.address(), INSECURE);
+            awaitRefusal(owner);
+            assertEquals(1, owner.awa("node", "list").out().lines().filter(line -> line.contains("db-")).count());
+            assertNotEquals(0, as(home, OTHER_USER, "cat", owner.data() + "/identity").code());
+
+            owner.kill9();
+            owner.start(INSECURE).awaitServing();
+            guest.awaitServing();
+            await().atMost(LaunchedServer.LONGEST).until(() -> guest.runInOwnProcess("kv", "set", "a", "b").code() == 0);
+        }
+    }
+
+    @Test
+    void nodeWithoutKeysDoesNotJoinTheNodeOfAnotherUser(@TempDir Path home) throws Exception {
+        openToOtherUsers(home);
+        try (LaunchedServer other = new LaunchedServer(home, "db-1").withoutDatabase();
+                LaunchedServer own = new LaunchedServer(home, "db-2").withoutDatabase()) {
+            giveToService(Files.createDirectory(other.data()));
+            startAsService(other, "--first", INSECURE);
+
+            awaitRefusal(own.start("--join", other.address()));
+
+            assertFalse(other.runInOwnProcess("node", "list").out().contains("db-2"));
+        }
+    }
+
+    private static void awaitRefusal(LaunchedServer server) {
+        await().atMost(LaunchedServer.LONGEST).until(() -> server.log().contains("another user: "));
+        await().atMost(LaunchedServer.LONGEST).until(() -> server.awa("status").out().contains("awa.security.insecure"));
+    }
+
+    private static void openToOtherUsers(Path home) throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root becomes other users");
+        assumeTrue(as(home, SERVICE, "true").code() == 0, "runuser and the user " + SERVICE + " are needed");
+        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
+        assumeTrue(as(home, SERVICE, awa("--version")).code() == 0, SERVICE + " cannot reach the program");
     }
 
     private static void assertOtherUserIsRejected(LaunchedServer server) {
@@ -95,7 +141,7 @@ class OtherUsersIT {
     }
 
     private static void startAsService(LaunchedServer server, String... options) {
-        server.startBy(List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups"), options)
+        server.startBy(AS_SERVICE, options)
                 .awaitServing();
     }
 

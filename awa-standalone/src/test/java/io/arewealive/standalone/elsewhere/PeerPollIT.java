@@ -1,5 +1,6 @@
 package io.arewealive.standalone.elsewhere;
 
+import io.arewealive.core.network.transport.PeerUsers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -154,12 +155,12 @@ class PeerPollIT {
     }
 
     private PeerPoll poll() throws InterruptedException {
-        return PeerPoll.of(known(), new StatusClient(Optional.empty(), Duration.ofSeconds(1)));
+        return PeerPoll.of(known(), new StatusClient(Optional.empty(), PeerUsers.ANY, Duration.ofSeconds(1)));
     }
 
     /** The timeout is so long that a poll which waits for the silent node fails the test. */
     private PeerPoll pollWithLongTimeout() throws InterruptedException {
-        return PeerPoll.of(known(), new StatusClient(Optional.empty(), LONG_TIMEOUT), LONG_TIMEOUT);
+        return PeerPoll.of(known(), new StatusClient(Optional.empty(), PeerUsers.ANY, LONG_TIMEOUT), LONG_TIMEOUT);
     }
 
     private KnownNodes known() {

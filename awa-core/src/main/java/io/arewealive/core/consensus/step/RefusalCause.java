@@ -13,7 +13,9 @@ public enum RefusalCause {
     /** Any other cause. Its description is only displayed. */
     OTHER(""),
     /** More connections were opened at once than this node accepts. */
-    BUSY("too many connections: ");
+    BUSY("too many connections: "),
+    /** The peer runs as another user of this host, and this node has no keys. */
+    ANOTHER_USER("another user: ");
 
     private final String prefix;
 

@@ -24,6 +24,7 @@ import java.util.Optional;
  *     no effect
  * @param keys the keys of the cluster for TLS between the nodes; without them, connections are neither encrypted nor
  *     authenticated
+ * @param isInsecure whether a node without keys admits other users of its host
  */
 public record ChannelOptions(
         String clusterName,
@@ -36,7 +37,7 @@ public record ChannelOptions(
         ChannelTiming timing,
         Transport transport,
         Optional<Object> hostChannel,
-        Optional<ClusterKeys> keys) {
+        Optional<ClusterKeys> keys, boolean isInsecure) {
 
     /** The default port. */
     public static final int DEFAULT_PORT = 7800;
@@ -109,8 +110,7 @@ public record ChannelOptions(
                 List.of(),
                 ChannelTiming.DEFAULT,
                 Transport.TCP,
-                Optional.empty(),
-                Optional.empty());
+                Optional.empty(), Optional.empty(), false);
     }
 
     /** Returns a copy with another node id. */
@@ -125,8 +125,7 @@ public record ChannelOptions(
                 peers,
                 timing,
                 transport,
-                hostChannel,
-                keys);
+                hostChannel, keys, isInsecure);
     }
 
     /** Returns a copy with another address to listen on. */
@@ -141,8 +140,7 @@ public record ChannelOptions(
                 peers,
                 timing,
                 transport,
-                hostChannel,
-                keys);
+                hostChannel, keys, isInsecure);
     }
 
     /** Returns a copy with other initial peers. */
@@ -157,8 +155,7 @@ public record ChannelOptions(
                 newPeers,
                 timing,
                 transport,
-                hostChannel,
-                keys);
+                hostChannel, keys, isInsecure);
     }
 
     /** Returns a copy with another transport. */
@@ -173,8 +170,7 @@ public record ChannelOptions(
                 peers,
                 timing,
                 newTransport,
-                hostChannel,
-                keys);
+                hostChannel, keys, isInsecure);
     }
 
     private static void requirePort(int port) {

@@ -64,7 +64,8 @@ public final class HandshakeErrors {
                 return Optional.of(NO_KEYS);
             }
             if (each instanceof StatusRequest.OtherVersionException
-                    || each instanceof JGroupsVersions.OtherVersionException) {
+                    || each instanceof JGroupsVersions.OtherVersionException
+|| each instanceof PeerUsers.OtherUserException) {
                 return Optional.of(String.valueOf(each.getMessage()));
             }
             if (isAbandoned(each)) {

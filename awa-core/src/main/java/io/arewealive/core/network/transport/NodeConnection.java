@@ -112,14 +112,15 @@ final class NodeConnection {
      *
      * @param socket a new socket; the caller closes it if this method fails
      */
-    static NodeConnection dial(Socket socket, IpAddress to, IpAddress self, DialOptions options) throws IOException {
+    static NodeConnection dial(Socket socket, IpAddress to, IpAddress self, DialOptions options, PeerUsers users) throws IOException {
         var destination = new InetSocketAddress(to.getIpAddress(), to.getPort());
         socket.bind(new InetSocketAddress(options.from(), 0));
         socket.connect(destination, options.connectTimeoutMillis());
         if (destination.equals(socket.getLocalSocketAddress())) {
             throw new IOException("no process listens at " + to + "; the socket connected to itself");
         }
-        socket.setSoTimeout(options.readTimeoutMillis().getAsInt());
+        users.check(socket, true);
+socket.setSoTimeout(options.readTimeoutMillis().getAsInt());
         if (socket instanceof SSLSocket tlsSocket && options.keys().isPresent()) {
             tlsSocket.startHandshake();
             options.keys().get().check(tlsSocket.getSession());

@@ -53,6 +53,7 @@ final class NodeServer {
     private final ThreadFactory threads;
     private final ServerSocket serverSocket;
     private final IpAddress self;
+    private final PeerUsers peerUsers;
     private final NodeConnection.DialOptions dialOptions;
     private final InboundHandshake.Rules rules;
     private final StatusRequest.StatusProvider answers;
@@ -73,13 +74,14 @@ final class NodeServer {
      *
      * @param advertised null to advertise the bind address
      * @param advertisedPort 0 to advertise the port that the server listens on
+     * @param isForOneUser whether nodes of other users are refused; see {@link PeerUsers}
      */
     record ListenAddress(
             InetAddress bind,
             int firstPort,
             int lastPort,
             @Nullable InetAddress advertised,
-            int advertisedPort) {}
+            int advertisedPort, boolean isForOneUser) {}
 
     /** Receives packets and connection events. */
     interface Uplink {
@@ -126,6 +128,14 @@ final class NodeServer {
         Predicate<NodeConnection> isStranger = each -> !each.isClosed() && !isMember(each);
         nonMembers = new NonMemberConnections<>(MAX_NON_MEMBERS, isStranger);
         serverSocket = listen(place);
+        try {
+            peerUsers = place.isForOneUser()
+                    ? PeerUsers.ofListener(new InetSocketAddress(place.bind(), serverSocket.getLocalPort()))
+                    : PeerUsers.ANY;
+        } catch (IOException e) {
+            Util.close(serverSocket);
+            throw e;
+        }
         self = new IpAddress(
                 place.advertised() == null ? place.bind() : place.advertised(),
                 place.advertisedPort() == 0 ? serverSocket.getLocalPort() : place.advertisedPort());
@@ -249,7 +259,7 @@ final class NodeServer {
         // Limit the total time, because a hung peer accepts the connection and then sends nothing.
         Future<?> end = rules.timeoutScheduler().apply(() -> Util.close(socket));
         try {
-            return activate(NodeConnection.dial(socket, (IpAddress) destination, self, dialOptions));
+            return activate(NodeConnection.dial(socket, (IpAddress) destination, self, dialOptions, peerUsers));
         } catch (IOException e) {
             Util.close(socket);
             handshakeErrors.failed(String.valueOf(destination), e);
@@ -261,12 +271,13 @@ final class NodeServer {
 
     /**
      * Handles an accepted connection, whose certificates have been checked if the cluster has keys. A node's connection
-     * stays open. Any other client gets one request handled, and is then disconnected.
+     * stays open. Any other client gets one request handled, and is then disconnected. Such a client may be another user, because its request contains the cluster id or an exit proof.
      */
     private void receive(Socket checked) throws IOException {
         NodeConnection caller =
                 NodeConnection.accept(checked, rules.timeoutMillis().getAsInt());
         if (caller.isNode()) {
+ peerUsers.check(checked, false);
             NodeConnection kept = activate(caller);
             if (caller.equals(kept) && !isMember(caller)) {
                 makeRoomFor(caller);

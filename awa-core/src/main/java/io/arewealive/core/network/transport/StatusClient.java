@@ -26,15 +26,18 @@ import javax.net.ssl.SSLException;
 public final class StatusClient {
 
     private final Optional<ClusterKeys> keys;
-    private final Duration timeout;
+    private final PeerUsers users;
+private final Duration timeout;
 
     /**
      * Creates a client.
      *
      * @param keys the keys of the cluster, if it has any
+     * @param users the users who may see the cluster id and answer
      * @param patience the connect timeout, and the timeout for each read of the response
      */
-    public StatusClient(Optional<ClusterKeys> keys, Duration patience) {
+    public StatusClient(Optional<ClusterKeys> keys, PeerUsers users, Duration patience) {
+this.users = users;
         this.keys = keys;
         this.timeout = patience;
     }
@@ -66,6 +69,7 @@ public final class StatusClient {
         try (Socket socket = keys.isPresent() ? keys.get().client() : new Socket()) {
             int millis = (int) timeout.toMillis();
             socket.connect(place, millis);
+users.check(socket, true);
             socket.setSoTimeout(millis);
             socket.setTcpNoDelay(true);
             socket.getOutputStream().write(StatusRequest.encodeRequest(clusterId));

@@ -107,6 +107,7 @@ public final class TcpTransport extends TP
 
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
+private volatile boolean isForOneUser;
     private volatile boolean isSenior = true;
 
     public TcpTransport(
@@ -140,6 +141,11 @@ public final class TcpTransport extends TP
                 connectMillis,
                 () -> viewMode.isSuspended() ? LARGE_CLUSTER_PATIENCE * readMillis : readMillis,
                 keys);
+    }
+
+    /** Sets whether the nodes of other users are refused. Must be called before the transport starts. */
+    public void setForOneUser(boolean value) {
+        isForOneUser = value;
     }
 
     /** Returns the number of packets that were dropped because their destination did not accept them. */
@@ -469,7 +475,7 @@ public final class TcpTransport extends TP
         NodeServer made = new NodeServer(
                 getThreadFactory(),
                 new NodeServer.ListenAddress(
-                        bind_addr, bind_port, bind_port + port_range, external_addr, external_port),
+                        bind_addr, bind_port, bind_port + port_range, external_addr, external_port, isForOneUser),
                 dialOptions,
                 new InboundHandshake.Rules(
                         handshakeThreads,

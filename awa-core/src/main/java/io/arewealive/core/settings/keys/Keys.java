@@ -224,8 +224,8 @@ public final class Keys {
     public static final KeySpec<Boolean> INSECURE = KeySpec.of(
                     "awa.security.insecure",
                     ValueTypes.flag(),
-                    "Whether this node may listen on non-loopback addresses without the cluster's keys."
-                            + " The status reports when a node does so.")
+                    "Whether this node, without the cluster's keys, admits other users of its host and may listen on"
+ + " non-loopback addresses. The status reports when a node listens on such an address.")
             .defaultsTo("false");
 
     public static final KeySpec<Boolean> ALLOW_READABLE = KeySpec.of(

@@ -89,6 +89,11 @@ public record KnownNodes(
         }
     }
 
+    /** Returns the path of the file in a data directory. */
+    public static Path file(Path directory) {
+        return directory.resolve(NAME);
+    }
+
     /** Writes the file to a data directory, under a temporary name first. If that fails, the previous file remains. */
     public void write(Path directory) throws IOException {
         var text = new StringBuilder(HEAD)
@@ -110,8 +115,7 @@ public record KnownNodes(
         try {
             Files.writeString(unfinished, text);
             BusyFiles.move(
-                    unfinished,
-                    directory.resolve(NAME),
+                    unfinished, file(directory),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
@@ -125,7 +129,7 @@ public record KnownNodes(
      * access.
      */
     public static Optional<KnownNodes> read(Path directory) {
-        Path file = directory.resolve(NAME);
+        Path file = file(directory);
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
                 return Optional.empty();

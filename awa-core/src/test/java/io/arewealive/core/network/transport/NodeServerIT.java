@@ -179,7 +179,7 @@ class NodeServerIT {
                 secret -> {});
         var server = new NodeServer(
                 new DefaultThreadFactory("awa-test", true),
-                new NodeServer.ListenAddress(InetAddress.getLoopbackAddress(), firstPort, lastPort, null, 0),
+                new NodeServer.ListenAddress(InetAddress.getLoopbackAddress(), firstPort, lastPort, null, 0, true),
                 new NodeConnection.DialOptions(null, 2_000, () -> 2_000, Optional.empty()),
                 rules,
                 (from, cluster) -> Optional.empty(),

@@ -52,6 +52,10 @@ public final class RefusedPeers {
             return RefusalCause.of(why) == RefusalCause.ANOTHER_NAME;
         }
 
+        private boolean isAboutUser() {
+            return RefusalCause.of(why) == RefusalCause.ANOTHER_USER;
+        }
+
         private boolean isAboutMissingKeys() {
             return RefusalCause.of(why) == RefusalCause.NO_KEYS;
         }
@@ -61,6 +65,10 @@ public final class RefusedPeers {
             if (isAboutMissingKeys()) {
                 return "set awa.security.keystore on this node to the keys of its cluster" + note
                         + ", or identify the sender";
+            }
+            if (isAboutUser()) {
+                return "if it is a node of this cluster, run all nodes as one user, or give them keys"
+                        + " (awa.security.keystore); awa.security.insecure=true admits every user of this host";
             }
             if (isAboutKeys() && isAlone) {
                 return "copy cluster.p12 and cluster.password to this node from one in the cluster" + note
@@ -136,12 +144,12 @@ public final class RefusedPeers {
     }
 
     /**
-     * Returns the problem for an isolated node if it refuses a peer, or a peer refuses it, because of different keys or
-     * cluster names.
+     * Returns the problem for an isolated node if it refuses a peer, or a peer refuses it, because of different keys,
+     * cluster names or users.
      */
     Optional<Problem> mismatch(Wording wording) {
         return byCause.values().stream()
-                .filter(refusal -> refusal.isAboutKeys() || refusal.isAboutName())
+                .filter(refusal -> refusal.isAboutKeys() || refusal.isAboutName() || refusal.isAboutUser())
                 .map(refusal -> new Problem(
                         ProblemCode.NODE_ISOLATED,
                         Severity.WARNING,
