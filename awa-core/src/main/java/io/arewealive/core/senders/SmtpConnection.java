@@ -1,5 +1,8 @@
 package io.arewealive.core.senders;
 
+import java.util.regex.Pattern;
+import java.util.List;
+import io.arewealive.core.security.OwnAddress;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.URLName;
@@ -15,31 +18,27 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
  */
 final class SmtpConnection extends SMTPTransport {
 
+    private static final Pattern NOT_A_HOST_NAME = Pattern.compile("(?i)localhost\\d*\\..*|[\\d.]+|\\[.*");
+
     SmtpConnection(Session session) {
         super(session, new URLName("smtp", null, -1, null, null, null));
     }
 
     /**
      * Returns the name for the greeting. RFC 5321 requires a fully qualified name or an address literal, and containers
-     * often have a short name.
+     * often have a short name. Some relays also refuse a name or address of loopback.
      */
     @Override
     public synchronized String getLocalHost() {
         String name = Objects.requireNonNullElse(super.getLocalHost(), "localhost");
-        if (name.contains(".")) {
+        if (name.contains(".") && !NOT_A_HOST_NAME.matcher(name).matches()) {
             return name;
         }
-        InetAddress address = addressOf(name);
-        String withoutScope = address.getHostAddress().replaceFirst("%.*", "");
-        return (address instanceof Inet6Address ? "[IPv6:" : "[") + withoutScope + "]";
-    }
-
-    private static InetAddress addressOf(String name) {
-        try {
-            return InetAddress.getByName(name);
-        } catch (UnknownHostException e) {
-            return InetAddress.getLoopbackAddress();
+        String address = OwnAddress.choose(List.of()).text();
+        if (address.startsWith("127.")) {
+            return "localhost"; // the mail server is on this machine, which has no other address
         }
+        return (address.contains(":") ? "[IPv6:" : "[") + address + "]";
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.arewealive.core.senders;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.arewealive.core.security.OwnAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.settings.ReceiverSettings;
@@ -29,15 +32,26 @@ class SmtpConnectionIT {
         return new ReceiverSettings("ops", Map.of("url", smtp.url(), "from", OPS, "to", OPS, "timeout", "1m"));
     }
 
+    @Test
+    void greetsWithAQualifiedHostName() throws Exception {
+        assertEquals("web-1.shop.test", greetingOf("web-1.shop.test"));
+    }
+
     @ParameterizedTest
-    @CsvSource({"web-1.shop.test, web-1.shop.test", "localhost, [127.0.0.1]", "::1, [IPv6:0:0:0:0:0:0:0:1]"})
-    void greetsWithAnAddressOnlyIfTheHostNameHasNoDot(String hostName, String greeting) throws Exception {
+    @ValueSource(strings = {"web-1", "localhost", "localhost.localdomain", "127.0.1.1", "[127.0.0.1]", "::1"})
+    void otherwiseGreetsWithAnAddressThatIsNotLoopback(String hostName) throws Exception {
+        String greeting = greetingOf(hostName);
+
+        String address = greeting.replaceFirst("^\\[(?:IPv6:)?(.*)]$", "$1");
+        assertTrue(
+                OwnAddress.all().isEmpty() ? greeting.equals("localhost") : OwnAddress.all().contains(address), greeting);
+    }
+
+    private String greetingOf(String hostName) throws Exception {
         MailServer server = MailServer.of(settings(), InstantSource.system());
         server.session().getProperties().setProperty("mail.smtp.localhost", hostName);
-
         server.connect().close();
-
-        assertEquals(List.of(greeting), smtp.greetings());
+        return smtp.greetings().get(0);
     }
 
     @Test
