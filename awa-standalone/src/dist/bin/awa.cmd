@@ -32,9 +32,11 @@ if %launcher_major% lss 17 goto old_java
 rem An agent or a JMX port is for the server alone, because other commands would need the same port.
 if not defined AWA_JAVA_OPTS goto start
 if "%~1"=="server" goto start
-set "launcher_options=%AWA_JAVA_OPTS:"=%"
-if not "%launcher_options:agent=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
-if not "%launcher_options:com.sun.management=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
+set "launcher_options= %AWA_JAVA_OPTS:"=%"
+if not "%launcher_options: -javaagent=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
+if not "%launcher_options: -agentlib=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
+if not "%launcher_options: -agentpath=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
+if not "%launcher_options: -Dcom.sun.management.=%"=="%launcher_options%" set "AWA_JAVA_OPTS="
 
 :start
 "%launcher_java%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms20m -Xmx256m -Xlog:disable -Xlog:all=warning:stderr -Djava.awt.headless=true "-Dawa.home=%launcher_home%" %AWA_JAVA_OPTS% -cp "%launcher_home%\lib\*;%launcher_home%\drivers\*" io.arewealive.standalone.Main %*

@@ -57,7 +57,7 @@ public final class WindowsAcl {
      */
     public static String restrictCommand(Path file) {
         return "icacls \"" + file + "\" /reset, then icacls \"" + file + "\" /inheritance:r /grant:r \""
-                + System.getProperty("user.name") + ":F\"";
+                + account().orElse("USER") + ":F\"";
     }
 
     /**
@@ -94,21 +94,21 @@ public final class WindowsAcl {
         return user.isPresent() ? user.get() : Files.getOwner(path);
     }
 
-    /**
-     * Looks up the current user. The name is qualified with the domain, because a plain user name can also be the name
-     * of the computer.
-     */
     private static Optional<UserPrincipal> currentUser(Path path) {
-        String domain = Optional.ofNullable(System.getenv("USERDOMAIN"))
-                .map(name -> name + "\\")
-                .orElse("");
+        Optional<String> account = account();
+        if (account.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            return Optional.of(path.getFileSystem()
-                    .getUserPrincipalLookupService()
-                    .lookupPrincipalByName(domain + System.getProperty("user.name")));
+            return Optional.of(path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(account.get()));
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the account of this process, with its domain. For a service, {@code user.name} is another account. */
+    private static Optional<String> account() {
+        return ProcessHandle.current().info().user();
     }
 
     /**
