@@ -124,6 +124,16 @@ class CommonsConfigurationTest {
     }
 
     @Test
+    void variableThatNamesAListGivesAllItsElements() {
+        List<String> peers = List.of("127.0.0.1:7801", "127.0.0.1:${port}");
+        for (String variable : List.of("${peers}", "${alias}")) {
+            use(map(Map.of("port", "7802", "peers", peers, "alias", "${peers}", "awa.join", variable)));
+
+            assertEquals(List.of("127.0.0.1:7801", "127.0.0.1:7802"), ListText.split(fixture.find("awa.join").orElseThrow()));
+        }
+    }
+
+    @Test
     void joinsListThatDelimiterHasSplit() {
         MapConfiguration configuration = map(Map.of("awa.join", "127.0.0.1:7801; 127.0.0.1:7802"));
         configuration.setListDelimiterHandler(new DefaultListDelimiterHandler(';'));

@@ -1,5 +1,8 @@
 package io.arewealive.core.settings.sources;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import io.arewealive.core.settings.types.ListText;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.Masking;
 import java.lang.reflect.Proxy;
@@ -27,6 +30,8 @@ final class CommonsReader {
 
     /** A key that no configuration contains, and that is valid in every key syntax. */
     private static final String ABSENT_KEY = "awa-absent-key";
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
 
     private final ImmutableConfiguration root;
     private final ConfigProblems problems;
@@ -60,13 +65,25 @@ final class CommonsReader {
         try {
             // Resolve the variable by passing it as the default value of a missing key. An immutable configuration does
             // not expose its interpolator, but it does interpolate default values.
-            return Optional.ofNullable(root.getString(ABSENT_KEY, variable)).filter(text -> !text.equals(variable));
+            return Optional.ofNullable(root.getString(ABSENT_KEY, variable))
+                    .filter(text -> !text.equals(variable))
+                    .map(text -> text.startsWith("[") ? listAt(name).orElse(text) : text);
         } catch (RuntimeException | LinkageError e) {
             // The exception's message is left out, because it may quote a secret.
             String reason = e.getClass().getName();
             throw new IllegalArgumentException(
                     "has a variable that " + nameOf(root) + " cannot resolve (" + reason + "); correct it", e);
         }
+    }
+
+    /** Returns the list that a key has or refers to, in AWA's notation. The library would insert {@code [a, b]}. */
+    private Optional<String> listAt(String key) {
+        Object value = root.getProperty(key);
+        if (value instanceof Collection) {
+            return Optional.of(ListText.join(List.of(root.getStringArray(key))));
+        }
+        Matcher reference = VARIABLE.matcher(String.valueOf(value));
+        return reference.matches() ? listAt(reference.group(1)) : Optional.empty();
     }
 
     /**
