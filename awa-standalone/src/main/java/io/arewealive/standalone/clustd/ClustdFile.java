@@ -1,5 +1,9 @@
 package io.arewealive.standalone.clustd;
 
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.failover.hook.ScriptDriver.Script;
 import java.io.ByteArrayInputStream;
@@ -31,7 +35,8 @@ public record ClustdFile(Path path) {
     /** The maximum file size. The YAML parser has a similar limit, but checks it only between values. */
     private static final int MAX_MEBIBYTES = 3;
 
-    private static final String ENV = "script.env.";
+    private static final int MAX_DEPTH = 100;
+private static final String ENV = "script.env.";
     private static final Set<String> MAPS = Set.of("script", "script.env");
     private static final Set<String> KNOWN =
             Set.of("script.start", "script.stop", "script.shell", "script.cwd", "script.env");
@@ -100,7 +105,9 @@ public record ClustdFile(Path path) {
             byte[] content = SmallFile.read(path, MAX_MEBIBYTES << 20)
                     .orElseThrow(() -> wrong("it has more than " + MAX_MEBIBYTES
                             + " MiB; specify the config.yml of clustd's shell driver"));
-            return new Compose(LoadSettings.builder().build()).composeInputStream(new ByteArrayInputStream(content));
+            LoadSettings settings = LoadSettings.builder().build();
+            requireShallow(new Parse(settings).parseInputStream(new ByteArrayInputStream(content)));
+            return new Compose(settings).composeInputStream(new ByteArrayInputStream(content));
         } catch (MarkedYamlEngineException e) {
             throw wrong(e.getProblemMark()
                             .map(mark -> "line " + (mark.getLine() + 1) + ": ")
@@ -108,6 +115,18 @@ public record ClustdFile(Path path) {
                     + e.getProblem());
         } catch (IOException | YamlEngineException e) {
             throw wrong("it cannot be read: " + e);
+        }
+    }
+
+    /** Refuses deep nesting, for which the YAML library would recurse until the stack overflows. */
+    private void requireShallow(Iterable<Event> events) {
+        int depth = 0;
+        for (Event event : events) {
+            if (event instanceof CollectionEndEvent) {
+                depth--;
+            } else if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
+                throw wrong("it is nested more than " + MAX_DEPTH + " levels deep; check its brackets");
+            }
         }
     }
 

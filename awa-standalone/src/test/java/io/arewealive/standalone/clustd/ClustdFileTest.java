@@ -107,6 +107,13 @@ class ClustdFileTest {
         assertTrue(message.contains("it has more than 3 MiB"), message);
     }
 
+    @Test
+    void refusesDeepNesting() {
+        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> read("[".repeat(30_000))).getMessage());
+
+        assertTrue(message.contains("nested more than 100 levels"), message);
+    }
+
     private Script read(String text) throws IOException {
         return new ClustdFile(Files.writeString(home.resolve("config.yml"), text)).script(MINUTE);
     }

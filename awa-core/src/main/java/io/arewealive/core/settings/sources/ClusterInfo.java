@@ -1,5 +1,6 @@
 package io.arewealive.core.settings.sources;
 
+import java.math.BigDecimal;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Keys;
@@ -36,7 +37,8 @@ public final class ClusterInfo {
     public static final String FILE = "cluster_info.json";
 
     private static final int MAX_BYTES = 64 << 10;
-    private static final int MAX_EDIT_DISTANCE = 2;
+    private static final int MAX_EXPONENT = 100;
+private static final int MAX_EDIT_DISTANCE = 2;
     private static final int MAX_COMPARED_LENGTH = 20;
     private static final Map<String, String> KEYS = Map.of(
             "my_name", Keys.NAME.name(),
@@ -189,8 +191,11 @@ public final class ClusterInfo {
             return Optional.of(string.getString().trim());
         }
         return value instanceof JsonNumber number
-                ? Optional.of(number.bigDecimalValue().stripTrailingZeros().toPlainString())
-                : Optional.empty();
+                ? Optional.of(plain(number.bigDecimalValue().stripTrailingZeros())) : Optional.empty(); }
+
+    /** Keeps a large exponent, which is invalid in any case, instead of writing out its zeros. */
+    private static String plain(BigDecimal number) {
+        return Math.abs((long) number.scale()) > MAX_EXPONENT ? number.toString() : number.toPlainString();
     }
 
     /** Escapes anything that looks like a variable, because this file does not support variables. */

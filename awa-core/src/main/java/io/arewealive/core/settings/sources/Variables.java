@@ -48,21 +48,22 @@ final class Variables {
      * @throws IllegalArgumentException if a variable cannot be replaced; the message gives the variable and the reason
      */
     String replace(String text, boolean secret) {
-        return replace(text, secret, Set.of());
+        return replace(text, secret, Set.of(), new Budget());
     }
 
-    private String replace(String text, boolean secret, Set<String> within) {
+    private String replace(String text, boolean secret, Set<String> within, Budget budget) {
         return DOUBLED_OR_VARIABLE
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null ? "${" : valueOf(found.group(1), secret, within)));
+                        found.group(1) == null ? "${" : budget.insert(valueOf(found.group(1), secret, within, budget))));
     }
 
-    private String valueOf(String variable, boolean secret, Set<String> within) {
+    private String valueOf(String variable, boolean secret, Set<String> within, Budget budget) {
+budget.countVariable();
         int end = variable.indexOf(DEFAULT_SEPARATOR);
         String name = end < 0 ? variable : variable.substring(0, end);
         try {
-            return find(name, secret, within);
+            return find(name, secret, within, budget);
         } catch (MissingValueException missing) {
             if (end >= 0) {
                 return variable.substring(end + DEFAULT_SEPARATOR.length());
@@ -72,7 +73,7 @@ final class Variables {
         }
     }
 
-    private String find(String name, boolean secret, Set<String> within) throws MissingValueException {
+    private String find(String name, boolean secret, Set<String> within, Budget budget) throws MissingValueException {
         if (name.startsWith(FILE)) {
             return file(name.substring(FILE.length()));
         }
@@ -95,7 +96,7 @@ final class Variables {
                                 "is not a setting; use ${file:PATH}, ${env:NAME}, ${sys:NAME} or ${KEY} of a setting that is set"));
         Set<String> deeper = new TreeSet<>(within);
         deeper.add(name);
-        return replace(text, secret, deeper);
+        return replace(text, secret, deeper, budget);
     }
 
     private String file(String name) throws MissingValueException {
@@ -112,6 +113,33 @@ final class Variables {
                             + " is not allowed to read; run this as the user of the server, or change the owner of the file with chown");
         } catch (IOException | InvalidPathException e) {
             throw new MissingValueException(true, "names a file that cannot be read (" + e + ")");
+        }
+    }
+
+    /** Limits the work for one value, which grows exponentially if settings refer to each other repeatedly. */
+    private static final class Budget {
+        private static final int MAX_VARIABLES = 250;
+        private static final int MAX_CHARACTERS = 4 << 20;
+
+        private int variables;
+        private int characters;
+
+        void countVariable() {
+            if (++variables > MAX_VARIABLES) {
+                throw exceeded(MAX_VARIABLES + " variables");
+            }
+        }
+
+        String insert(String value) {
+            characters += value.length();
+            if (characters > MAX_CHARACTERS) {
+                throw exceeded(MAX_CHARACTERS + " characters");
+            }
+            return value;
+        }
+
+        private static IllegalArgumentException exceeded(String limit) {
+            return new IllegalArgumentException("cannot be resolved: with the settings that it refers to, it has more than " + limit + "; use fewer references");
         }
     }
 

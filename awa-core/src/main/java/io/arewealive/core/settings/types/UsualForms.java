@@ -21,7 +21,7 @@ public final class UsualForms {
 
     private static final List<String> TRUE_WORDS = List.of("true", "yes", "on", "1");
     private static final List<String> FALSE_WORDS = List.of("false", "no", "off", "0");
-    private static final Pattern QUOTED = Pattern.compile("\\s*([\"'])((?:(?!\\1).)*)\\1\\s*");
+    private static final Pattern QUOTED = Pattern.compile("\\s*([\"'])((?:(?!\\1).)*+)\\1\\s*");
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d{1,15})\\s*([A-Za-z]+)");
 
     private static final Map<String, List<String>> TIME_UNITS = Map.of(
