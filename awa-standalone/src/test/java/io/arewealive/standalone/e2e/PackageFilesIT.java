@@ -29,7 +29,7 @@ class PackageFilesIT {
             stop_timeout = 2
             preferred_owner = db-1
             """;
-    private static final String BACKSLASH = "start= with the backslash in \\\"";
+    private static final String QUOTES = "start= with quotes around the whole line";
 
     @TempDir
     private Path home;
@@ -54,16 +54,16 @@ class PackageFilesIT {
             assertEquals(78, refused.code(), refused::toString);
             assertTrue(refused.err().contains("web.properties does not contain stop="), refused::toString);
 
-            write(second, FILE.replace("touch on", "touch \\\"" + second.directory() + "/on\\\""));
+            write(second, FILE.replace("touch on", "'touch on'"));
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertFalse(first.awa("status").out().contains("does not start it")));
             LaunchedServer.Result checked = second.awa("config", "check");
             assertEquals(0, checked.code(), checked::toString);
-            assertTrue(checked.err().contains(BACKSLASH), checked::toString);
-            awaitText(() -> second.awa("doctor").out(), BACKSLASH);
+            assertTrue(checked.err().contains(QUOTES), checked::toString);
+            awaitText(() -> second.awa("doctor").out(), QUOTES);
 
             assertEquals(0, first.awa("package", "ban", "web", "db-1").code());
-            awaitText(() -> first.awa("events").out(), BACKSLASH);
+            awaitText(() -> first.awa("events").out(), QUOTES);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.arewealive.core.packages.host;
 
+import java.util.HashSet;
+import io.arewealive.core.base.values.PropertyLine;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.packages.agents.Resource;
 import io.arewealive.core.packages.agents.Resources;
@@ -71,8 +73,7 @@ public record ControlFile(
 
     private static final Pattern NETWORK_CHECK =
             Pattern.compile("(\\S*/)?(curl|wget|nc|ping|pg_isready|psql|mysqladmin|redis-cli) (?!.*(&&|;)).*");
-    private static final Pattern QUOTED = Pattern.compile("([\"'])([^\"']* [^\"']*)\\1");
-    private static final Pattern BACKSLASH = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+    private static final Pattern QUOTED = Pattern.compile("([\"'])([^\"' ]*+ [^\"']*+)\\1");
 
     /** Copies the collections. */
     public ControlFile {
@@ -109,7 +110,7 @@ public record ControlFile(
         }
         String text = SmallFile.lenientText(bytes);
         Set<String> repeated = new TreeSet<>();
-        Map<String, String> all = parse(file, withBackslashes(text), repeated);
+        Map<String, String> all = parse(file, text, repeated);
         List<Resource> resources = resources(file, all, repeated, notices);
         if (UsualForms.parseFlag(all.getOrDefault(FENCE, "").toLowerCase(Locale.ROOT))
                 .isPresent()) {
@@ -130,7 +131,7 @@ public record ControlFile(
             if (each.getValue().contains("\n")) {
                 throw new IOException(
                         file + " contains " + each.getKey()
-                                + "= with a line break; end the line with a backslash, write \\\\n for a backslash and an n, or move the commands to a script");
+                                + "= with a line break; write a literal backslash twice, or move the commands to a script");
             }
         }
         if (List.of("true", ":", "/bin/true", "exit 0").contains(all.getOrDefault("stop", ""))) {
@@ -147,7 +148,7 @@ public record ControlFile(
         }
         repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
                 + all.get(name) + " applies; keep one line"));
-        return new ControlFile(all, doubts(file, all, parse(file, text, new TreeSet<>())), notices, resources);
+        return new ControlFile(all, doubts(file, all), notices, resources);
     }
 
     private static boolean asksOnlyItsAddress(Map<String, String> all) {
@@ -195,46 +196,32 @@ public record ControlFile(
      */
     private static Map<String, String> parse(Path file, String text, Set<String> repeated) throws IOException {
         Map<String, String> all = new TreeMap<>();
-        var written = new Properties() {
-            @Override
-            public synchronized @Nullable Object put(Object key, Object value) {
-                String lower = String.valueOf(key).toLowerCase(Locale.ROOT);
+        Set<String> spellings = new HashSet<>();
+        for (PropertyLine line : PropertyLine.parse(text, false)) {
+            try {
+                String key = PropertyLine.text(line.key());
+                String lower = key.toLowerCase(Locale.ROOT);
                 if (all.containsKey(lower)) {
                     repeated.add(lower);
                 }
-                if (lower.equals(key) || !containsKey(lower)) {
-                    all.put(lower, String.valueOf(value).strip());
+                if (lower.equals(key) || !spellings.contains(lower)) {
+                    String value =
+                            LINES.contains(lower) ? PropertyLine.command(line.value()) : PropertyLine.text(line.value());
+                    all.put(lower, value.strip());
                 }
-                return super.put(key, value);
+                spellings.add(key);
+            } catch (IllegalArgumentException e) {
+                throw new IOException(file + " cannot be read in line " + line.number() + ": " + e.getMessage(), e);
             }
-        };
-        try {
-            written.load(new StringReader(text));
-        } catch (IllegalArgumentException e) {
-            throw new IOException(
-                    file
-                            + " cannot be read: a backslash followed by u starts a Unicode escape; write a literal backslash twice",
-                    e);
         }
         return all;
     }
 
-    /**
-     * Returns a warning for each command with a suspicious backslash or suspicious quotes, by command name.
-     *
-     * @param plain the properties as {@link Properties} reads them, which is how earlier versions of AWA read them
-     */
-    private static Map<String, String> doubts(Path file, Map<String, String> all, Map<String, String> plain) {
+    /** Returns a warning for each command with suspicious quotes, by command name. */
+    private static Map<String, String> doubts(Path file, Map<String, String> all) {
         Map<String, String> doubts = new TreeMap<>();
         for (String word : LINES) {
-            String line = all.getOrDefault(word, "");
-            if (!line.equals(plain.getOrDefault(word, line))) {
-                doubts.put(
-                        word,
-                        file + " contains " + word + "= with the backslash in "
-                                + firstKeptBackslash(line, plain.getOrDefault(word, ""))
-                                + ", which the shell receives, while earlier versions of AWA removed it; remove it, or write it twice to keep it");
-            } else if (isQuoted(line)) {
+            if (isQuoted(all.getOrDefault(word, ""))) {
                 doubts.put(
                         word,
                         file + " contains " + word
@@ -244,10 +231,7 @@ public record ControlFile(
         return doubts;
     }
 
-    private static String firstKeptBackslash(String line, String plain) {
-        int at = Arrays.mismatch(line.toCharArray(), plain.toCharArray());
-        return line.substring(Math.min(at, line.length()), Math.min(at + 2, line.length()));
-    }
+    
 
     /** Returns the notices and the doubts. Each names the file and a remedy. */
     public List<String> warnings() {
@@ -261,16 +245,7 @@ public record ControlFile(
         return quoted.matches() && !new File(quoted.group(2)).exists();
     }
 
-    /**
-     * Doubles the backslashes that do not start an escape sequence of a properties file. {@link Properties} would drop
-     * them, but they are significant to a shell or to grep.
-     */
-    private static String withBackslashes(String text) {
-        return BACKSLASH.matcher(text).replaceAll(match -> {
-            boolean isKnown = "\\\n\r ntrfu:=#!".contains(match.group(1));
-            return Matcher.quoteReplacement(isKnown ? match.group() : "\\" + match.group());
-        });
-    }
+    
 
     /**
      * Returns the shell command for a property. For {@code status}, exit code 3 is mapped to

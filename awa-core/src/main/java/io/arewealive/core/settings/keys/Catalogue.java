@@ -1,5 +1,6 @@
 package io.arewealive.core.settings.keys;
 
+import io.arewealive.core.settings.types.ValueTypes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -98,6 +99,11 @@ public final class Catalogue {
     /** Returns whether the value of a setting is a comma-separated list. */
     public static boolean isList(String key) {
         return find(key).filter(spec -> spec.type().isList()).isPresent();
+    }
+
+    /** Returns whether the value of a setting is a shell command. */
+    public static boolean isCommand(String key) {
+        return find(key).filter(spec -> spec.type().equals(ValueTypes.SHELL_COMMAND)).isPresent();
     }
 
     /** Returns the key that an environment variable sets. Single settings take precedence over families. */

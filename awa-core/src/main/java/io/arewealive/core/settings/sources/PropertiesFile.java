@@ -1,5 +1,6 @@
 package io.arewealive.core.settings.sources;
 
+import io.arewealive.core.base.values.PropertyLine;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.ExtensionKeys;
@@ -65,16 +66,15 @@ final class PropertiesFile {
 
     private Optional<SettingsLayer> parse(String text) {
         var lines = new LineNumbers();
-        Map<String, List<String>> values = new LinkedHashMap<>();
-        try {
-            PropertySyntax.available().parse(text, (key, value, line) -> {
-                lines.add(key, line);
-                values.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
-            });
-        } catch (IOException e) {
-            return unreadable(
-                    "cannot be parsed " + (lines.last() == 0 ? "at its first setting" : "after line " + lines.last())
-                            + ": a backslash starts \\n, \\t, \\\\ or \\u with four hexadecimal digits; write a literal backslash twice");
+        Map<String, List<Line>> values = new LinkedHashMap<>();
+        for (PropertyLine property : PropertyLine.parse(text, true)) {
+            try {
+                String key = PropertyLine.text(property.key());
+                lines.add(key, property.number());
+                values.computeIfAbsent(key, any -> new ArrayList<>()).add(Line.of(key, property.value()));
+            } catch (IllegalArgumentException e) {
+                return unreadable("cannot be parsed in line " + property.number() + ": " + e.getMessage());
+            }
         }
         rejectIncludes(lines);
         Map<String, List<String>> texts = new TreeMap<>();
@@ -82,7 +82,7 @@ final class PropertiesFile {
         values.keySet().removeAll(INCLUDES);
         values.forEach((written, all) -> {
             for (int i = 0; i < all.size(); i++) {
-                Line line = Line.of(written, all.get(i));
+                Line line = all.get(i);
                 String place = lines.suffix(written, i);
                 if (!line.key().equals(written) && lines.has(line.key())) {
                     problems.warn(
@@ -134,8 +134,11 @@ final class PropertiesFile {
         static Line of(String key, String text) {
             Matcher exported = ASSIGNMENT.matcher(text);
             return SHELLS.contains(key.toLowerCase(Locale.ROOT)) && exported.matches()
-                    ? new Line(Catalogue.resolveKey(exported.group(1)), exported.group(2))
-                    : new Line(Catalogue.resolveKey(key), text);
+                    ? decoded(Catalogue.resolveKey(exported.group(1)), exported.group(2))
+ : decoded(Catalogue.resolveKey(key), text); }
+
+        private static Line decoded(String key, String written) {
+            return new Line(key, Catalogue.isCommand(key) ? PropertyLine.command(written) : PropertyLine.text(written));
         }
     }
 
@@ -178,13 +181,7 @@ final class PropertiesFile {
             byKey.computeIfAbsent(key, any -> new java.util.ArrayList<>()).add(line);
         }
 
-        int last() {
-            return byKey.values().stream()
-                    .flatMap(List::stream)
-                    .mapToInt(Integer::intValue)
-                    .max()
-                    .orElse(0);
-        }
+        
 
         boolean has(String key) {
             return byKey.containsKey(key);

@@ -81,12 +81,24 @@ class ControlFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\\\"", "\\$", "\\."})
-    void keepsAndNamesBackslashThatEarlierVersionsRemoved(String escape) throws IOException {
-        ControlFile file = read("fence = touch " + escape + "x");
+    @ValueSource(strings = {"\\\"", "\\$", "\\.", "\\ ", "\\n", "\\t", "\\b", "\\u", "\\#", "\\:"})
+    void backslashInACommandReachesTheShell(String escape) throws IOException {
+        ControlFile file = read("FENCE = rm -rf my" + escape + "site");
 
-        assertEquals("touch " + escape + "x", file.properties().get("fence"));
-        assertWarning(file, "fence= with the backslash in " + escape + ", which the shell receives");
+        assertEquals("rm -rf my" + escape + "site", file.properties().get("fence"));
+        assertEquals(List.of(), file.warnings());
+    }
+
+    @Test
+    void continuedCommandKeepsALineThatLooksLikeAComment() throws IOException {
+        assertEquals("a && ! b", read("fence = a && \\\n  ! b").properties().get("fence"));
+    }
+
+    @Test
+    void longCommandWithAnUnclosedQuoteIsKept() throws IOException {
+        String command = "\"" + "a ".repeat(30_000) + "a";
+
+        assertEquals(command, read("fence=" + command).properties().get("fence"));
     }
 
     @Test

@@ -129,8 +129,8 @@ public class ScriptVariablesTest {
     @CsvSource({
         "start=a, does not contain stop=",
         "start=a;stop=b;status=c;sart_timeout=3, 'says sart_timeout=, which is not a known variable; use one of apart,'",
-        "start=a;stop=b\\nc;status=c, contains stop= with a line break",
-        "start=\\u12;stop=b;status=c, 'a backslash followed by u starts a Unicode escape'",
+        "start=a;stop=b\\u000Ac;status=c, contains stop= with a line break",
+        "start=a;stop=b;status=c;apart=\\u12, 'a backslash followed by u starts a Unicode escape'",
         "start=a;stop=b;status=c;restarts=many, says restarts=many; it must be a number from 0 to 100",
     })
     void rejectsInvalidPropertiesFileWithReason(String lines, String why) {
