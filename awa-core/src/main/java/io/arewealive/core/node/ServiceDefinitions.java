@@ -124,6 +124,9 @@ final class ServiceDefinitions implements DefinitionSource {
         Probe probe = withReplication(probe(settings), settings);
         var commands = new ServiceCommands(settings);
         Set<String> local = new TreeSet<>(commands.localActions());
+        if (commands.isLocalByDefault()) {
+            local.add(Handling.BY_DEFAULT);
+        }
         if (commands.isProbeLocal(probe instanceof ObservingProbe own && own.examinesOwnHost())) {
             local.add(Handling.PROBE);
         }

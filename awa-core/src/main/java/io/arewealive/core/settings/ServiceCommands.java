@@ -49,18 +49,25 @@ public record ServiceCommands(ServiceSettings service) {
         return commands;
     }
 
-    /** Returns the names of the actions that affect only this node's own host. */
+    /** Returns the names of the actions that are bound to the service's host: all, unless {@code commands=anywhere}. */
     public Set<String> localActions() {
-        Set<String> local = new TreeSet<>();
-        byAction().forEach((action, line) -> {
-            if (scope().map(ServiceKeys.CommandScope.LOCAL::equals).orElseGet(() -> callsServiceManager(line))) {
-                local.add(action);
-            }
-        });
-        if (canRestart() && !byAction().containsKey("restart") && (local.contains("start") || local.contains("stop"))) {
+        if (worksAnywhere()) {
+            return Set.of();
+        }
+        Set<String> local = new TreeSet<>(byAction().keySet());
+        if (canRestart()) {
             local.add("restart");
         }
-        return local;
+        return Set.copyOf(local);
+    }
+
+    /** Returns true if the service has commands, but no setting that says where they work. */
+    public boolean isLocalByDefault() {
+        return scope().isEmpty() && !byAction().isEmpty();
+    }
+
+    private boolean worksAnywhere() {
+        return scope().equals(Optional.of(ServiceKeys.CommandScope.ANYWHERE));
     }
 
     private Optional<ServiceKeys.CommandScope> scope() {
@@ -87,7 +94,7 @@ public record ServiceCommands(ServiceSettings service) {
                 .filter(line -> callsServiceManager(line)
                         || PROCESS_SEARCH.matcher(line).matches())
                 .isPresent();
-        return (examinesOwnHost || searchesLocally) && !scope().equals(Optional.of(ServiceKeys.CommandScope.ANYWHERE));
+        return (examinesOwnHost || searchesLocally) && !worksAnywhere();
     }
 
     /** Returns whether this node restarts the service after a failure. */
@@ -175,15 +182,12 @@ public record ServiceCommands(ServiceSettings service) {
                             "it needs the command " + service.prefix() + "restart, or both start and stop");
         }
         boolean isOnThisHost = service.host().matches("localhost|127\\..*|\\[?::1]?");
-        if (scope().isEmpty() && !isOnThisHost) {
-            byAction().keySet().stream()
-                    .filter(action -> !localActions().contains(action))
-                    .findFirst()
-                    .ifPresent(action -> warn.accept(
-                            action,
-                            "while the node on " + service.host()
-                                    + " is offline, any node with this command runs it; set " + service.prefix()
-                                    + "commands to local, or to anywhere if the command works from any host"));
+        if (isLocalByDefault() && !isOnThisHost) {
+            warn.accept(
+                    byAction().keySet().iterator().next(),
+                    "unless " + service.host() + " is the name or address of a node, any node with this command"
+                            + " runs it; set " + service.prefix()
+                            + "commands to local, or to anywhere if the command works from any host");
         }
     }
 }

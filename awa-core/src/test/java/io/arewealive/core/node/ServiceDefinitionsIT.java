@@ -81,7 +81,10 @@ class ServiceDefinitionsIT {
         assertEquals(
                 new Service("db", "tcp", "tcp", "na", "", "db.test", Duration.ofSeconds(17), Duration.ofSeconds(3), 2),
                 db.service());
-        assertEquals(Handling.NONE.withEndpoint(new Endpoint("db.test:1", "1")), db.handling());
+        assertEquals(
+                Handling.ofService(Set.of("start", "stop", "restart", Handling.BY_DEFAULT), false, Optional.empty())
+                        .withEndpoint(new Endpoint("db.test:1", "1")),
+                db.handling());
         assertEquals(Duration.ofMinutes(5), db.actionTimeout());
     }
 
@@ -110,7 +113,7 @@ class ServiceDefinitionsIT {
                         4),
                 db.service());
         assertEquals(
-                Handling.ofService(Set.of("probe", "start", "restart"), true, Optional.empty())
+                Handling.ofService(Set.of("probe", "start", "stop", "restart", "by-default"), true, Optional.empty())
                         .withUnits(new SystemdUnits(List.of("db.service"), programs.exec())),
                 db.handling());
         assertEquals(Duration.ofSeconds(9), db.actionTimeout());

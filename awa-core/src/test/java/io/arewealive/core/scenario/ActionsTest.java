@@ -171,6 +171,39 @@ class ActionsTest {
         assertEquals("1 stop db failed", operator.queue());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"offline", "deleted", "deleted, and the others restarted", "moved"})
+    void commandRunsOnlyOnAHostThatHasHadANodeByDefault(String situation) {
+        new Daemon(cluster, "db", cluster.n2.host)
+                .with(it -> it.commands.add("remove"))
+                .withDefaultCommands()
+                .on(cluster.n1, cluster.n2, cluster.n3);
+        cluster.run(5);
+        switch (situation) {
+            case "offline" -> cluster.n2.kill();
+            case "moved" -> cluster.n2.set(Map.of("host", "new.test", "name", "new"));
+            default -> cluster.n2.delete();
+        }
+        if (situation.endsWith("restarted")) {
+            cluster.nodes.forEach(ScenarioNode::start);
+        }
+        cluster.run(30);
+        operator.act(ActionType.REMOVE, "db");
+
+        assertEquals("", cluster.takeCommands());
+        assertEquals("1 remove db failed", operator.queue());
+    }
+
+    @Test
+    void commandOverSshReachesAHostWithoutANodeByDefault() {
+        new Daemon(cluster, "db", "far.test").withDefaultCommands().on(cluster.n2, cluster.n3);
+        cluster.run(5);
+        assertEquals(List.of(), cluster.alarms());
+        cluster.n2.kill();
+        operator.act(ActionType.STOP, "db");
+        assertEquals("n3 stop db", cluster.takeCommands());
+    }
+
     @Test
     void localCommandThatSeveralHostsHaveRunsOnNoneForAnUnknownHost() {
         new Daemon(cluster, "db", "far.test").withLocalCommands().on(cluster.n2, cluster.n3);

@@ -106,6 +106,13 @@ public final class Daemon {
         return this;
     }
 
+    /** Binds its commands as a node does if the setting {@code commands} is missing. */
+    Daemon withDefaultCommands() {
+        local.addAll(commands);
+        local.add(Handling.BY_DEFAULT);
+        return withLocalCommands();
+    }
+
     Daemon withRole(String role, String cluster) {
         service = service.withKind("db", "postgres").withRole(role, cluster);
         commands.addAll(List.of("promote", "demote"));

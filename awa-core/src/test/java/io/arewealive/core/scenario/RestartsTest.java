@@ -374,6 +374,20 @@ class RestartsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"n1.test, false", "alias.test, true"})
+    void defaultCommandsRepairNoServiceOnTheHostOfAnotherNode(String host, boolean isRestarted) {
+        Daemon daemon = new Daemon(cluster, "db", host)
+                .withRestarts()
+                .withDefaultCommands()
+                .on(cluster.n2);
+        cluster.run(15);
+        cluster.n1.delete();
+        daemon.state = WRONG;
+        cluster.run(30);
+        assertEquals(isRestarted, daemon.isUp());
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void failureThatTheMonitoringNodeDoesNotSeeCountsOnlyForALocalProbe(boolean isLocal) {
         Daemon daemon = new Daemon(cluster, "db", "127.0.0.1").withRestarts();

@@ -13,23 +13,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceCommandsTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
-        systemctl stop nginx,               '',       true
-        sudo -n /usr/sbin/service web stop, '',       true
-        systemctl -H db-1 stop nginx,       '',       false
-        ssh db-1 systemctl stop nginx,      '',       false
-        /opt/web/stop,                      '',       false
-        /opt/web/stop,                      local,    true
-        systemctl stop tunnel,              anywhere, false
+        systemctl stop nginx,          '',       true
+        rm -r /var/lib/db,             '',       true
+        ssh db-1 systemctl stop nginx, '',       true
+        /opt/web/stop,                 local,    true
+        systemctl stop tunnel,         anywhere, false
         """)
-    void commandIsLocalIfItsSettingOrItsProgramSaysSo(String line, String scope, boolean isLocal) {
+    void commandIsLocalUnlessItsSettingSaysOtherwise(String line, String scope, boolean isLocal) {
         Map<String, String> settings = new HashMap<>(Map.of("start", line, "stop", line));
         if (!scope.isEmpty()) {
             settings.put("commands", scope);
         }
 
-        assertEquals(
-                isLocal ? Set.of("start", "stop", "restart") : Set.of(),
-                new ServiceCommands(new ServiceSettings("web", settings)).localActions());
+        var commands = new ServiceCommands(new ServiceSettings("web", settings));
+
+        assertEquals(isLocal ? Set.of("start", "stop", "restart") : Set.of(), commands.localActions());
+        assertEquals(scope.isEmpty(), commands.isLocalByDefault());
     }
 
     @Test

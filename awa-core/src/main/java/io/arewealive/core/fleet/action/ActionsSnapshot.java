@@ -153,9 +153,9 @@ public record ActionsSnapshot(
 
     private String misplaced(ActionOrder order) {
         String prefix = "awa." + order.level().word() + "." + order.name();
-        return "its command acts on the local host, and no online node with that command is known to be on the host "
-                + hostOf(order.key()).orElse("of the service") + "; start that node, or correct " + prefix + ".host or "
-                + prefix + ".commands";
+        return "its command may run only on the host " + hostOf(order.key()).orElse("of the service")
+                + ", and no online node with that command is known to be there; start that node, or correct " + prefix
+                + ".host; only if the command works from any host, as with ssh, set " + prefix + ".commands=anywhere";
     }
 
     /** Returns the action that is running on a target. */

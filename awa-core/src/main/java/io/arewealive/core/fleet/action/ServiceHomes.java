@@ -24,10 +24,22 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
 
     /**
      * Returns true if the node's location allows it to run the action: either the command works from any host, or the
-     * node is on the target's host.
+     * node is on the target's host. Unless the settings say otherwise, a command is assumed to work from any host only
+     * if no node has ever been on the target's host.
      */
     boolean mayRun(Prober prober, ActionOrder order) {
-        return !prober.isLocal(order.type().word(), order.key()) || isHome(prober.node(), order);
+        return !prober.isLocal(order.type().word(), order.key())
+                || isHome(prober.node(), order)
+                || (prober.isLocalByDefault(order.key()) && isOutsideCluster(order.key()));
+    }
+
+    /** Returns true if it is known that no node is on the target's host, and that no node has ever been there. */
+    private boolean isOutsideCluster(String key) {
+        ServiceRecord record = states.get(key);
+        return record != null
+                && !record.ties().hasHadNode()
+                && !ServiceHosts.isLoopback(record.info().host())
+                && ServiceHosts.nodesOn(record.info().host(), nodes).isEmpty();
     }
 
     /**
@@ -36,11 +48,7 @@ public record ServiceHomes(Collection<Prober> probers, Map<String, ServiceRecord
      * has ever been there.
      */
     public Optional<ActionType> findRefusedEverywhere(String key) {
-        ServiceRecord record = states.get(key);
-        if (record == null
-                || record.ties().hasHadNode()
-                || ServiceHosts.isLoopback(record.info().host())
-                || !ServiceHosts.nodesOn(record.info().host(), nodes).isEmpty()) {
+        if (!isOutsideCluster(key)) {
             return Optional.empty();
         }
         for (ActionType type : ActionType.values()) {

@@ -97,7 +97,7 @@ public record RepairRules(FleetView view) {
      * Returns true if the service runs on this node's host.
      *
      * <p>The service's configured host may not match the host of any node. The service is then assumed to run here only
-     * if this node has a restart command for the service, and that command acts on the local host.
+     * if no other host has a restart command for the service, and this node's command is not declared to work anywhere.
      */
     boolean isAtHome(ServiceDefinition service) {
         String host = service.info().host();

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Describes where a node may act on a target, and how the node repairs the target.
  *
  * @param local the names of the actions that act on the node's own host, plus {@link #PROBE} if the probe examines that
- *     host
+ *     host, and {@link #BY_DEFAULT} if the settings do not say where the actions work
  * @param restarts whether the node restarts the service after a failure
  * @param packageName the failover package that runs the service
  * @param action the repair action of a check
@@ -28,6 +28,10 @@ public record Handling(
         Endpoint endpoint) {
 
     public static final String PROBE = "probe";
+
+    /** Marks actions that are local only if the service's host is or was the host of a node. */
+    public static final String BY_DEFAULT = "by-default";
+
     public static final Handling NONE = ofService(Set.of(), false, Optional.empty());
 
     public Handling {

@@ -73,6 +73,11 @@ public record Prober(
                 .isPresent();
     }
 
+    /** Returns true if this node's settings do not say where its commands for the given service work. */
+    public boolean isLocalByDefault(String key) {
+        return isLocal(Handling.BY_DEFAULT, key);
+    }
+
     /** Returns true if this node has reported that it cannot reach the given service. */
     public boolean cannotReach(String key) {
         return unreachable.filter(keys -> keys.contains(key)).isPresent();
