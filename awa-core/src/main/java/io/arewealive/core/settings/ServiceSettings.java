@@ -2,6 +2,7 @@ package io.arewealive.core.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.arewealive.core.base.values.ServiceRoles;
 import io.arewealive.core.base.values.UrlHost;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Families;
@@ -263,7 +264,7 @@ public record ServiceSettings(String family, String name, Map<String, String> se
     }
 
     private boolean hasRole(String role) {
-        return role.equals(settings.get("role"));
+        return find("role").map(ServiceRoles::canonical).equals(Optional.of(role));
     }
 
     private List<Optional<String>> group() {

@@ -67,6 +67,23 @@ class RolesTest {
     }
 
     @Test
+    void primaryAndReplicaMeanMasterAndSlave() {
+        new Daemon(cluster, "d", "far.test").withRole("primary", "other").on(cluster.n1);
+        Daemon e = new Daemon(cluster, "e", "far.test")
+                .withRole("replica", "other")
+                .on(cluster.n1);
+        Daemon f = new Daemon(cluster, "f", "far.test")
+                .withRole("arbiter", "other")
+                .on(cluster.n1);
+        cluster.run(5);
+
+        assertEquals(List.of("a", "d"), masters());
+        assertEquals("slave", e.shown().role());
+        assertEquals("arbiter", f.shown().role());
+        assertRejected("d is the master", () -> operator.act(ActionType.PROMOTE, "e"));
+    }
+
+    @Test
     void switchChoosesOnlyAReplicaThatIsKnownToServe() {
         b.state = WRONG;
         cluster.run(15);

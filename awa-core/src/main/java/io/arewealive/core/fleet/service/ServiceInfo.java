@@ -1,5 +1,7 @@
 package io.arewealive.core.fleet.service;
 
+import io.arewealive.core.base.values.ServiceRoles;
+
 /**
  * The configured description of a service.
  *
@@ -17,4 +19,8 @@ public record ServiceInfo(String kind, String mode, String role, String cluster,
 
     /** The role of a replica. */
     public static final String SLAVE = "slave";
+
+    public ServiceInfo {
+        role = ServiceRoles.canonical(role);
+    }
 }

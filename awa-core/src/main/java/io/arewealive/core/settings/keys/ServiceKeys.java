@@ -48,8 +48,8 @@ public final class ServiceKeys {
     static final KeySpec<String> ROLE = KeySpec.of(
                     SERVICES + "NAME.role",
                     ValueTypes.name(),
-                    "Role of the service among services of the same kind, such as master. You can"
-                            + " choose any name.")
+                    "Role of the service among services of the same kind: master (or primary), slave (or"
+                            + " replica), or any other name, which is only a label.")
             .documentedDefault("na");
     static final KeySpec<String> CLUSTER = KeySpec.of(
             SERVICES + "NAME.cluster",
