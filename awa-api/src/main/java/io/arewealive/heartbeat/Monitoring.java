@@ -97,7 +97,10 @@ public interface Monitoring {
         throw unsupported();
     }
 
-    /** Performs a switchover: demotes the group's current primary, and then promotes this service. */
+    /**
+     * Performs a switchover: demotes the group's current primary, and then promotes this service. While the primary is
+     * running, the switchover fails unless this service reports that it is replicating.
+     */
     default List<Long> switchMaster(String service) {
         throw unsupported();
     }

@@ -47,6 +47,22 @@ public final class Postgres extends DatabaseServer {
         return Optional.of(server);
     }
 
+    /** Starts a streaming standby of this server, and waits until it responds. */
+    public Postgres startStandby() throws IOException {
+        var standby = new Postgres(findPrograms().orElseThrow(), host, onHost);
+        run(
+                "pg_basebackup",
+                "--host=" + host,
+                "--port=" + port,
+                "--username=awa",
+                "--checkpoint=fast",
+                "--no-sync",
+                "--write-recovery-conf",
+                "--pgdata=" + standby.data());
+        standby.startServer();
+        return standby;
+    }
+
     @Override
     public void startServer() throws IOException {
         run(onHost.apply(command(

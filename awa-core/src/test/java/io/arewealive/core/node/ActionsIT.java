@@ -61,6 +61,8 @@ class ActionsIT {
         }
         cluster.with("awa.services.db1.role", "master")
                 .with("awa.services.db2.role", "slave")
+                .with("awa.services.db2.replication", "echo replicating")
+                .with("awa.services.db2.timeout", "1m")
                 .with("awa.services.db3.role", "slave")
                 .with("awa.services.far.host", HOST)
                 .with("awa.services.far.bootstrap", line(""))

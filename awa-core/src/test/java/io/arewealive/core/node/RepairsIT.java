@@ -222,6 +222,7 @@ class RepairsIT {
         try (var cluster = new TestCluster(directory, Transport.TCP).withLongLease()) {
             withDatabase(cluster, "db1", "master").startAll(18_645, "a");
             Awa a = cluster.node("a");
+            cluster.with("awa.services.db2.replication", "echo replicating");
             Awa b = withDatabase(cluster.with("awa.node.votes", "never"), "db2", "slave")
                     .start("b", Ports.free(), false, cluster.seen("a", "a").port());
             awaiting().until(() -> roles(a).equals(List.of("db1 master", "db2 slave")));

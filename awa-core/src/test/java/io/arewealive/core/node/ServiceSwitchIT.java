@@ -54,6 +54,9 @@ class ServiceSwitchIT {
                         .with(key + "cluster", group)
                         .with(key + "role", i == 1 ? "master" : "slave")
                         .with(key + "promote", script);
+                if (i > 1) {
+                    cluster.with(key + "replication", "echo replicating");
+                }
                 if (!group.equals("hand")) {
                     cluster.with(key + "demote", script);
                 }

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.function.Executable;
 /** Calls the real operations in a {@link Scenario}. */
 public record Operator(Scenario scenario) {
 
+    /** The options of {@code --skip-replication-check}. */
+    static final ActionOptions UNCHECKED = new ActionOptions(Optional.empty(), 0, false, false, true);
+
     /** Returns the context of operations. Only the scheduling of checks needs their service. */
     public OperationContext context(CheckService checks) {
         return new OperationContext(
@@ -61,7 +64,11 @@ public record Operator(Scenario scenario) {
     }
 
     void switchTo(String group) {
-        services().switchMaster(select(group), ActionOptions.DEFAULT);
+        switchTo(group, ActionOptions.DEFAULT);
+    }
+
+    void switchTo(String group, ActionOptions options) {
+        services().switchMaster(select(group), options);
         scenario.run(5);
     }
 

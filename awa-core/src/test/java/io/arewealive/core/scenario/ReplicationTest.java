@@ -13,6 +13,7 @@ import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.ReplicationState;
 import io.arewealive.core.records.RejectedException;
+import io.arewealive.status.Section;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,16 +112,31 @@ class ReplicationStateTest {
         assertEquals("", cluster.takeCommands());
     }
 
-    @Test
-    void serviceThatNeverReportsItsStateIsSwitchedWithoutDelay() {
-        b.state = UP.with(ReplicationState.UNKNOWN);
+    @ParameterizedTest
+    @ValueSource(strings = {"not configured", "unreadable", "earlier version"})
+    void unknownStateFailsASwitchUnlessTheCheckIsSkipped(String situation) {
+        switch (situation) {
+            case "unreadable" -> b.state = UP.with(ReplicationState.UNKNOWN);
+            case "earlier version" -> {
+                b.state = REPLICATING;
+                cluster.n2.set(Map.of("protocol", 19L));
+            }
+            default -> {}
+        }
         a.on(cluster.n1);
         b.on(cluster.n2);
         cluster.run(5);
 
-        operator.services().switchMaster(operator.select("b"), ActionOptions.DEFAULT);
-        cluster.run(3);
+        operator.switchTo("b");
 
+        assertEquals("", cluster.takeCommands());
+        assertEquals("1 demote a failed, 2 promote b waiting", operator.queue());
+        String problem =
+                cluster.status().sections().of(Section.ACTIONS).get(0).problem().orElseThrow();
+        assertTrue(problem.contains("services.b.replication") && problem.contains("--skip-replication-check"), problem);
+
+        operator.actions().cancel(1);
+        operator.switchTo("b", Operator.UNCHECKED);
         assertEquals(SWITCH, cluster.takeCommands());
     }
 
@@ -138,8 +154,7 @@ class ReplicationStateTest {
 
     @ParameterizedTest
     @CsvSource({
-        "unknown, the replication state of b is unknown",
-        "earlier version, the replication state of b is unknown",
+        "dead and unknown, a was not running as a primary",
         "dead, a was not running as a primary",
         "demoted, a was not running as a primary",
         "override, the check was skipped on request"
@@ -148,8 +163,10 @@ class ReplicationStateTest {
         monitor();
         b.state = DISCONNECTED;
         switch (situation) {
-            case "unknown" -> b.state = UP.with(ReplicationState.UNKNOWN);
-            case "earlier version" -> cluster.n2.set(Map.of("protocol", 19L));
+            case "dead and unknown" -> {
+                a.state = DOWN;
+                b.state = UP.with(ReplicationState.UNKNOWN);
+            }
             case "dead" -> a.state = DOWN;
             case "demoted" -> a.state = DISCONNECTED;
             default -> {}

@@ -2,12 +2,12 @@ package io.arewealive.core.scenario;
 
 import static io.arewealive.core.scenario.Daemon.UP;
 import static io.arewealive.core.scenario.Daemon.WRONG;
+import static io.arewealive.core.scenario.Operator.UNCHECKED;
 import static io.arewealive.core.scenario.Operator.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.arewealive.core.fleet.action.ActionOptions;
 import io.arewealive.core.fleet.action.ActionOrder;
 import io.arewealive.core.fleet.action.ActionRequest;
 import io.arewealive.core.fleet.action.ActionType;
@@ -50,6 +50,11 @@ class RolesTest {
                 .toList();
     }
 
+    /** These services report no replication state. */
+    private void switchTo(String group) {
+        operator.switchTo(group, UNCHECKED);
+    }
+
     private void queue(ActionType type, String name) {
         operator.actions().add(List.of(new ActionRequest(new ActionOrder(Level.SERVICES, type, name), false)));
     }
@@ -58,8 +63,8 @@ class RolesTest {
     void switchDemotesTheMasterOfItsOwnGroupFirst() {
         new Daemon(cluster, "0", "far.test").withRole("master", "other").on(cluster.n1);
         cluster.run(5);
-        assertRejected("0, a are masters", () -> operator.switchTo("all"));
-        operator.switchTo("c");
+        assertRejected("0, a are masters", () -> switchTo("all"));
+        switchTo("c");
 
         assertEquals("n1 demote a, n3 promote c", cluster.takeCommands());
         assertEquals(List.of("0", "c"), masters());
@@ -87,17 +92,17 @@ class RolesTest {
     void switchChoosesOnlyAReplicaThatIsKnownToServe() {
         b.state = WRONG;
         cluster.run(15);
-        assertRejected("running slave", () -> operator.switchTo("b"));
+        assertRejected("running slave", () -> switchTo("b"));
         cluster.n3.kill();
-        assertRejected("running slave", () -> operator.switchTo("shop"));
+        assertRejected("running slave", () -> switchTo("shop"));
         cluster.n3.start();
-        operator.switchTo("shop");
+        switchTo("shop");
         assertEquals(List.of("c"), masters());
     }
 
     @Test
     void rollingRestartTakesTheMasterLastAndKeepsItDemoted() {
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.run(20);
         assertEquals(
                 "n2 stop b, n2 start b, n3 stop c, n3 start c, n1 demote a, n2 promote b, n1 stop a, n1 start a, n1 demote a",
@@ -109,7 +114,7 @@ class RolesTest {
     void rollingRestartPromotesNoReplicaOfAnotherGroup() {
         new Daemon(cluster, "0", "far.test").withRole("slave", "other").on(cluster.n1);
         cluster.run(5);
-        operator.services().rollingRestart(operator.select("all"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("all"), UNCHECKED);
         cluster.run(20);
         assertEquals(List.of("b"), masters());
     }
@@ -118,12 +123,12 @@ class RolesTest {
     void rollingRestartLeavesOutWhatWasStoppedOnRequest() {
         operator.act(ActionType.STOP, "b");
 
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.run(20);
         assertFalse(b.isUp());
         assertEquals(List.of("c"), masters());
 
-        operator.services().rollingRestart(operator.select("b"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("b"), UNCHECKED);
         cluster.await(1, 5, b::isUp);
     }
 
@@ -133,9 +138,9 @@ class RolesTest {
         operator.maintain(b, 600);
         cluster.n3.setMaintenance(areBoth);
         if (isRolling) {
-            operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+            operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         } else {
-            operator.switchTo("shop");
+            switchTo("shop");
         }
         cluster.run(20);
         assertEquals(List.of(master), masters());
@@ -155,9 +160,9 @@ class RolesTest {
         cluster.takeCommands();
         assertRejected(
                 "none of b, c is running",
-                () -> operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT));
+                () -> operator.services().rollingRestart(operator.select("shop"), UNCHECKED));
 
-        operator.services().rollingRestart(operator.select("a"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("a"), UNCHECKED);
         cluster.run(20);
         assertEquals("n1 stop a, n1 start a", cluster.takeCommands());
     }
@@ -167,7 +172,7 @@ class RolesTest {
         b.with(it -> it.commands.remove("promote")).on(cluster.n2);
         c.with(it -> it.commands.remove("promote")).on(cluster.n3);
         cluster.run(5);
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.run(20);
         assertEquals("n2 stop b, n2 start b, n3 stop c, n3 start c, n1 stop a, n1 start a", cluster.takeCommands());
     }
@@ -177,7 +182,7 @@ class RolesTest {
     void rollingRestartPromotesNoReplicaThatWasDownBeforeIt(boolean areAll, String master) {
         (areAll ? List.of(a, b, c) : List.of(b)).forEach(each -> each.state = WRONG);
         cluster.run(15);
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.run(20);
         assertEquals(List.of(master), masters());
         assertEquals("", operator.queue());
@@ -187,13 +192,13 @@ class RolesTest {
     @Test
     void rollingRestartEndsAtTheFirstFailure() {
         b.failingCommands.add("start");
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.run(30);
         assertEquals("n2 stop b, n2 start b", cluster.takeCommands());
-        assertRejected("another master change is in progress", () -> operator.switchTo("c"));
+        assertRejected("another master change is in progress", () -> switchTo("c"));
         assertRejected(
                 "another master change is in progress",
-                () -> operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT));
+                () -> operator.services().rollingRestart(operator.select("shop"), UNCHECKED));
 
         operator.actions().cancel(1);
         assertEquals("", operator.queue());
@@ -202,7 +207,7 @@ class RolesTest {
     @Test
     void masterKeepsItsRoleIfItsSuccessorFailsBeforeTheSwitch() {
         c.started = WRONG;
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.run(5);
         b.state = WRONG;
         cluster.run(20);
@@ -234,7 +239,7 @@ class RolesTest {
     @Test
     void serviceThatDoesNotServeIsNotPromoted() {
         operator.act(ActionType.DEMOTE, "a");
-        assertRejected("there is no master", () -> operator.switchTo("b"));
+        assertRejected("there is no master", () -> switchTo("b"));
         b.state = WRONG;
         operator.act(ActionType.PROMOTE, "b");
         assertEquals("n1 demote a", cluster.takeCommands());
@@ -244,7 +249,7 @@ class RolesTest {
     @Test
     void failedPromotionForbidsAnotherUntilItIsCancelled() {
         b.failingCommands.add("promote");
-        operator.switchTo("b");
+        switchTo("b");
         assertRejected("b may be the master", () -> operator.act(ActionType.PROMOTE, "c"));
         operator.actions().retry(2);
         assertRejected("b may be the master", () -> operator.act(ActionType.PROMOTE, "c"));
@@ -258,7 +263,7 @@ class RolesTest {
     @CsvSource({"true, b", "false, a"})
     void operatorDecidesAboutTheRoleOfALostMaster(boolean forgets, String master) {
         cluster.n1.kill();
-        operator.switchTo("b");
+        switchTo("b");
         assertEquals("1 demote a failed, 2 promote b waiting", operator.queue());
 
         assertEquals(
@@ -280,7 +285,7 @@ class RolesTest {
 
     @Test
     void startOfAFormerMasterFailsUntilItIsDemotedAgain() {
-        operator.switchTo("b");
+        switchTo("b");
         operator.act(ActionType.STOP, "a");
         a.failingCommands.add("demote");
         operator.act(ActionType.START, "a");
@@ -295,8 +300,8 @@ class RolesTest {
 
     @Test
     void serviceWithTheRoleOfItsSettingsIsRestartedWithoutADemotion() {
-        operator.switchTo("b");
-        operator.switchTo("a");
+        switchTo("b");
+        switchTo("a");
         cluster.takeCommands();
         operator.act(ActionType.RESTART, "a");
         operator.act(ActionType.RESTART, "b");
@@ -307,7 +312,7 @@ class RolesTest {
     @ValueSource(strings = {"a", "b"})
     void masterOutlastsItsNodeUntilItIsDeleted(String master) {
         if (master.equals("b")) {
-            operator.switchTo("b");
+            switchTo("b");
         }
         assertRejected("no service", () -> operator.services().delete(master));
         (master.equals("a") ? cluster.n1 : cluster.n2).delete();
@@ -322,7 +327,7 @@ class RolesTest {
 
     @Test
     void demotionOutlastsTheReplacementOfItsNode() {
-        operator.switchTo("b");
+        switchTo("b");
         cluster.n1.delete();
         cluster.run(10);
         a.on(cluster.n3);
@@ -335,7 +340,7 @@ class RolesTest {
         new Daemon(cluster, "d", "far.test").withRole("master", "shop").on(cluster.n2);
         cluster.run(15);
         assertEquals("critical several-masters services", cluster.inbox.take());
-        assertRejected("a, d are masters", () -> operator.switchTo("b"));
+        assertRejected("a, d are masters", () -> switchTo("b"));
 
         cluster.n1.delete();
         cluster.run(10);
@@ -356,10 +361,10 @@ class RolesTest {
         cluster.run(5);
         assertEquals(List.of(), cluster.alarms());
         if (isRolling) {
-            operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+            operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         } else {
-            operator.services().switchMaster(operator.select("b"), ActionOptions.DEFAULT);
-            operator.switchTo("1");
+            operator.services().switchMaster(operator.select("b"), UNCHECKED);
+            switchTo("1");
         }
         cluster.run(20);
         assertEquals(List.of("1", "b"), masters());
@@ -369,7 +374,7 @@ class RolesTest {
     void replicaWithoutTheCommandIsNotChosen() {
         b.with(it -> it.commands.remove("promote")).on(cluster.n2);
         cluster.run(5);
-        operator.switchTo("shop");
+        switchTo("shop");
         assertEquals(List.of("c"), masters());
     }
 
@@ -378,7 +383,7 @@ class RolesTest {
         operator.act(ActionType.DEMOTE, "a");
         b.failingCommands.add("promote");
         operator.act(ActionType.PROMOTE, "b");
-        assertRejected("another master change is in progress", () -> operator.switchTo("c"));
+        assertRejected("another master change is in progress", () -> switchTo("c"));
         b.failingCommands.clear();
         operator.act(ActionType.PROMOTE, "b");
         assertEquals(List.of("b"), masters());
@@ -426,7 +431,7 @@ class RolesTest {
 
     @Test
     void promotedMasterOutlastsItsNodeEvenBesideANewOne() {
-        operator.switchTo("b");
+        switchTo("b");
         cluster.n2.delete();
         new Daemon(cluster, "d", "far.test").withRole("master", "shop").on(cluster.n3);
         cluster.run(10);
@@ -437,7 +442,7 @@ class RolesTest {
     void actionsThatChangeNoRoleDoNotDelayASwitch() {
         c.started = WRONG;
         operator.act(ActionType.RESTART, "c");
-        operator.switchTo("b");
+        switchTo("b");
         assertEquals(List.of("b"), masters());
     }
 
@@ -445,7 +450,7 @@ class RolesTest {
     void failedDemotionOfAReplicaForbidsNoSwitch() {
         c.failingCommands.add("demote");
         operator.act(ActionType.DEMOTE, "c");
-        operator.switchTo("b");
+        switchTo("b");
         assertEquals(List.of("b"), masters());
     }
 
@@ -464,7 +469,7 @@ class RolesTest {
 
     @Test
     void startOfAFormerMasterThatRunsDoesNothingAlsoBesideAFailedAction() {
-        operator.switchTo("b");
+        switchTo("b");
         c.failingCommands.add("stop");
         operator.act(ActionType.STOP, "c");
         cluster.takeCommands();
@@ -476,7 +481,7 @@ class RolesTest {
     void formerMasterWithoutTheCommandDemoteCanBeRestarted() {
         a.with(it -> it.commands.remove("demote")).on(cluster.n1);
         cluster.run(5);
-        operator.switchTo("b");
+        switchTo("b");
         operator.actions().forget(1);
         operator.act(ActionType.RESTART, "a");
         assertEquals("", operator.queue());
@@ -485,7 +490,7 @@ class RolesTest {
     @Test
     void demotionWaitsForItsNodeWhileItWaitsForItsTurn() {
         b.started = WRONG;
-        operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+        operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         cluster.n1.stop();
         cluster.run(5);
         cluster.n1.start();
@@ -501,9 +506,9 @@ class RolesTest {
         cluster.run(5);
         operator.act(ActionType.STOP, "web");
         if (isRolling) {
-            operator.services().rollingRestart(operator.select("shop"), ActionOptions.DEFAULT);
+            operator.services().rollingRestart(operator.select("shop"), UNCHECKED);
         } else {
-            operator.switchTo("b");
+            switchTo("b");
         }
         cluster.run(20);
         assertEquals(List.of("b"), masters());
@@ -512,7 +517,7 @@ class RolesTest {
     @Test
     void restartCommandOfAFormerMasterIsAwaitedAndFollowedByItsDemotion() {
         a.with(it -> it.commands.add("restart")).on(cluster.n1);
-        operator.switchTo("b");
+        switchTo("b");
         operator.maintain(a, 60);
         cluster.takeCommands();
         a.started = WRONG;
@@ -529,7 +534,7 @@ class RolesTest {
     @CsvSource({"forget, b", "cancel, a", "retry, b"})
     void operatorDecidesAboutADemotionWithAnUnknownOutcome(String decision, String master) {
         a.fatalCommands.add("demote");
-        operator.switchTo("b");
+        switchTo("b");
         cluster.n1.start();
         cluster.run(10);
         assertEquals("1 demote a unknown, 2 promote b waiting", operator.queue());
@@ -561,13 +566,13 @@ class RolesTest {
     void degradedReplicaCanBecomeTheMaster() {
         b.state = UP.with(StateCode.DEGRADED, Optional.of("its certificate expires soon"));
         cluster.run(15);
-        operator.switchTo("b");
+        switchTo("b");
         assertEquals(List.of("b"), masters());
     }
 
     @Test
     void rolesOutlastAStartByHandAndARestartOfAllNodes() {
-        operator.switchTo("b");
+        switchTo("b");
         operator.act(ActionType.STOP, "a");
         a.state = UP;
         cluster.nodes.forEach(ScenarioNode::start);

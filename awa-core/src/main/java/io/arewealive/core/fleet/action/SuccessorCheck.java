@@ -67,7 +67,13 @@ public record SuccessorCheck(
         ReplicationRecord found = now.replication(key).orElse(null);
         boolean isFresh = found != null && found.checkedFor() == revision;
         if (found == null || (isFresh && found.state() == ReplicationState.UNKNOWN)) {
-            return withoutCheck(demotion, "the replication state of " + successor() + " is unknown");
+            return new Step.Observe((primary, later) -> {
+                if (isDead(primary, now)) {
+                    return withoutPrimary(demotion);
+                }
+                // Wait if the primary has just failed, because its stored state may not show the failure yet.
+                return !primary.serves() && elapsed.compareTo(NEXT_PROBE_TIMEOUT) <= 0 ? again : refuseUnknown();
+            });
         }
         boolean isReplicating = isFresh && found.state() == ReplicationState.REPLICATING;
         String otherPrimary = now.otherPrimary(action.order().key()).orElse(key);
@@ -86,8 +92,9 @@ public record SuccessorCheck(
             if (isReplicating) {
                 return demotion;
             }
-            if (isNoRunningPrimary(primary, now)) {
-                return withoutCheck(demotion, action.order().name() + " was not running as a primary");
+            if (isDead(primary, now) || (primary.serves() && isReplica(primary))) {
+                // No replica can sync from a primary that is dead, or that an earlier attempt has demoted.
+                return withoutPrimary(demotion);
             }
             if (elapsed.compareTo(timeout()) <= 0) {
                 return again;
@@ -107,15 +114,12 @@ public record SuccessorCheck(
     }
 
     /**
-     * Returns true if no replica can sync from the primary, because the primary is dead or an earlier attempt has
-     * demoted it. One failed probe does not prove that the primary is dead. The stored state must therefore also show
+     * Returns true if the primary is dead. One failed probe does not prove that, so the stored state must also show
      * that the primary is not serving.
      */
-    private boolean isNoRunningPrimary(Observation primary, ActionsSnapshot now) {
-        if (primary.serves()) {
-            return isReplica(primary);
-        }
-        return primary.presence() != Presence.ANSWERING
+    private boolean isDead(Observation primary, ActionsSnapshot now) {
+        return !primary.serves()
+                && primary.presence() != Presence.ANSWERING
                 && !now.isServing(action.order().key());
     }
 
@@ -126,6 +130,19 @@ public record SuccessorCheck(
     private Step withoutCheck(Step demotion, String why) {
         unchecked.accept("replication was not checked: " + why);
         return demotion;
+    }
+
+    private Step withoutPrimary(Step demotion) {
+        return withoutCheck(demotion, action.order().name() + " was not running as a primary");
+    }
+
+    private Step refuseUnknown() {
+        String prefix = "awa.services." + successor();
+        return Step.failed("the replication state of " + successor() + " is unknown, so "
+                + action.order().name() + " keeps its role; set " + prefix
+                + ".replication to a command that prints the state, or for Redis check " + prefix
+                + ".password; to accept a loss of data instead, cancel this action and repeat the request with"
+                + " --skip-replication-check");
     }
 
     private Step refuse(String problem) {
