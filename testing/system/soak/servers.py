@@ -49,6 +49,7 @@ def start(number: int, *options: str) -> None:
         awa.services.queue.probe=command
         awa.services.queue.command=true
         awa.services.queue.restart=true
+        awa.services.queue.commands=anywhere
         awa.services.queue.interval=1s
         """)
     soak.nodes[number] = soak.spawn(f"n{number}", DIST / "bin/awa", "server", "--name", f"n{number}", "--host", f"127.0.0.{number}", "--port", 7800,
