@@ -131,7 +131,8 @@ final class ServiceDefinitions implements DefinitionSource {
             local.add(Handling.PROBE);
         }
         Handling handling = Handling.ofService(local, commands.restarts(), commands.packageName())
-                .withEndpoint(new Endpoint(settings.address(), settings.port()));
+                .withEndpoint(new Endpoint(settings.address(), settings.port()))
+                .withRedis(settings.isRedis());
         List<String> units = commands.startedUnits();
         return new ServiceDefinition(Level.SERVICES, service, probe, actions(settings, timeout), timeout)
                 .with(units.isEmpty() ? handling : handling.withUnits(new SystemdUnits(units, context.exec())))

@@ -71,6 +71,7 @@ public final class Daemon {
     CheckRepair.Outcome actionOutcome = CheckRepair.Outcome.SUCCEEDED;
     String address = "";
     String port = "";
+    boolean isRedis;
     int probes;
 
     /** What systemd reports; null if the commands name no unit. */
@@ -137,7 +138,9 @@ public final class Daemon {
     /** Adds it to the settings of these nodes. */
     public Daemon on(ScenarioNode... nodes) {
         key = level.key(name);
-        Handling handling = Handling.ofService(local, restarts, packageName).withEndpoint(new Endpoint(address, port));
+        Handling handling = Handling.ofService(local, restarts, packageName)
+                .withEndpoint(new Endpoint(address, port))
+                .withRedis(isRedis);
         for (ScenarioNode node : nodes) {
             Map<String, ServiceAction> actions = new HashMap<>();
             commands.forEach(command -> actions.put(command, variables -> run(node, command, variables)));

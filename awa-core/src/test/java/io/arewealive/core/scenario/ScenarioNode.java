@@ -183,7 +183,7 @@ public final class ScenarioNode {
         all.addAll(scenario.problems);
         all.addAll(problems);
         all.addAll(ServiceProblems.of(
-                sections, section::isAnswering, scenario.now(), new Wording(RemedyStyle.COMMANDS, plain.quorum())));
+                sections, section, scenario.now(), new Wording(RemedyStyle.COMMANDS, plain.quorum())));
         all.addAll(section.differences());
         all.addAll(program.alerts.problems());
         all.replaceAll(Mutes.of(name, plain.nodes(), all)::apply);

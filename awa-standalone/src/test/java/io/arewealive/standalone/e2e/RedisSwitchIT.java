@@ -118,6 +118,19 @@ class RedisSwitchIT {
     }
 
     @Test
+    void crashedPrimaryStartsOnlyWithTheOverride() throws Exception {
+        servers.get(0).close();
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> node.status().toString().contains("awa services switch r1"));
+
+        LaunchedServer.Result refused = node.awa("services", "restart", "r0");
+        assertEquals(1, refused.code(), refused::toString);
+        assertTrue(refused.err().contains("--skip-replication-check"), refused::toString);
+
+        assertSucceeds("services", "start", "r0", "--skip-replication-check");
+    }
+
+    @Test
     void commandSaysThatItSkippedTheCheck() {
         LaunchedServer.Result result = node.awa("services", "switch", "r1", "--skip-replication-check");
 

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param idempotent whether the action may be repeated safely, so that it also runs again if its outcome is unknown
  * @param isRepair whether a node started the action automatically after a service failure. A failed repair is deleted
  *     from the queue, because the service failure is still reported as a problem
- * @param skipsReplicationCheck whether a master switch may promote a replica that lacks data
+ * @param skipsReplicationCheck whether a master switch may promote a replica that lacks data, and whether a failed
+ *     Redis primary may start although it has a running replica
  */
 public record ActionOptions(
         Optional<Instant> expires, int retries, boolean idempotent, boolean isRepair, boolean skipsReplicationCheck) {

@@ -12,6 +12,7 @@ import io.arewealive.core.fleet.action.ActionSteps;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
 import io.arewealive.core.fleet.action.CommandEnvironment;
+import io.arewealive.core.fleet.action.RedisStartRules;
 import io.arewealive.core.fleet.action.Step;
 import io.arewealive.core.fleet.action.SuccessorCheck;
 import io.arewealive.core.fleet.probe.Background;
@@ -243,6 +244,9 @@ public final class ActionExecutor {
                         definition.actionTimeout(),
                         why -> step.caveat = Optional.of(why));
                 first = check.before(first, context.nanos().getAsLong());
+            } else if (action.order().type().expectsRunning()
+                    && !action.options().skipsReplicationCheck()) {
+                first = new RedisStartRules(view().actions()).before(first, definition.key());
             }
         } else {
 

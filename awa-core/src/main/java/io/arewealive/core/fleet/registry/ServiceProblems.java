@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The problems of services, instances, checks and actions, with their remedies. */
@@ -45,9 +44,9 @@ public final class ServiceProblems {
      * Returns the problems of services, instances, checks and actions. Without a quorum the list is empty, because the
      * missing quorum is reported as a separate problem.
      *
-     * @param isAnswering tests whether the failing service with a given name still answers its probe
+     * @param section knows the details of failing services that their status does not contain
      */
-    public static List<Problem> of(Sections sections, Predicate<String> isAnswering, Instant now, Wording wording) {
+    public static List<Problem> of(Sections sections, ServiceSection section, Instant now, Wording wording) {
         if (!wording.hasQuorum() || hasNoRows(sections)) {
             return List.of();
         }
@@ -61,7 +60,7 @@ public final class ServiceProblems {
                         judged(service.code(), service.previous(), service.cause()),
                         service.problem(),
                         service.cause(),
-                        remedy(service, isAnswering.test(service.name()), wording))));
+                        remedy(service, section, wording))));
         sections.of(Section.INSTANCES).stream()
                 .filter(instance -> instance.code() != StateCode.RUNNING && instance.code() != StateCode.STOPPED)
                 .forEach(instance -> problems.add(problem(
@@ -116,7 +115,7 @@ public final class ServiceProblems {
                 : shown;
     }
 
-    private static String remedy(ServiceStatus service, boolean isAnswering, Wording wording) {
+    private static String remedy(ServiceStatus service, ServiceSection section, Wording wording) {
         if (service.node().isEmpty()) {
             return "start a node whose settings have awa.services." + service.name()
                     + (service.role().equals(ServiceInfo.MASTER)
@@ -124,7 +123,12 @@ public final class ServiceProblems {
                                     + wording.name(Remedies.deleteService(service.name()))
                             : "");
         }
+        Optional<MasterRules.Objection> refusal = section.startRefusal(service.name());
+        if (refusal.isPresent()) {
+            return refusal.get().reason() + "; " + refusal.get().remedy().in(wording);
+        }
         String node = service.node().get();
+        boolean isAnswering = section.isAnswering(service.name());
         return "fix the cause on "
                 + (ServiceHosts.isLoopback(service.host()) ? node : service.host() + ", where " + node + " probes it")
                 + (service.actions().contains(ActionType.RESTART.word())

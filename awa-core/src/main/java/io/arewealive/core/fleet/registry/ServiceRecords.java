@@ -129,6 +129,7 @@ public final class ServiceRecords {
                     .putIfSet("hadNode", service.ties().hasHadNode())
                     .putIfSet("switchable", service.ties().isSwitchable())
                     .putIfSet("port", service.ties().port())
+                    .putIfSet("redis", service.ties().isRedis())
                     .put("previous", service.previous().map(StateCode::code))
                     .put("problem", service.problem()),
             fields -> new ServiceRecord(
@@ -147,7 +148,11 @@ public final class ServiceRecords {
                     fields.flag("quiet", false),
                     fields.flag("unexpected", false),
                     presence(fields),
-                    new Ties(fields.flag("hadNode", false), fields.flag("switchable", false), fields.text("port", "")),
+                    new Ties(
+                            fields.flag("hadNode", false),
+                            fields.flag("switchable", false),
+                            fields.text("port", ""),
+                            fields.flag("redis", false)),
                     fields.findObject("replication").map(ServiceRecords::replication)));
 
     /** The record type for the automatic restarts of a service, by service key. */

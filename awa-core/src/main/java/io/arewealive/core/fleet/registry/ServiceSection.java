@@ -5,6 +5,8 @@ import io.arewealive.core.fleet.action.Action;
 import io.arewealive.core.fleet.action.ActionProgress.Assignment;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
+import io.arewealive.core.fleet.action.MasterRules.Objection;
+import io.arewealive.core.fleet.action.RedisStartRules;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Observation.Presence;
@@ -48,7 +50,15 @@ import java.util.stream.Stream;
 public final class ServiceSection {
 
     private static final CachedStatus NOTHING = new CachedStatus(
-            Optional.empty(), Instant.MAX, Instant.MIN, List.of(), List.of(), List.of(), List.of(), List.of());
+            Optional.empty(),
+            Instant.MAX,
+            Instant.MIN,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty());
 
     private final Supplier<Instant> wall;
 
@@ -96,7 +106,8 @@ public final class ServiceSection {
             List<InstanceStatus> instances,
             List<CheckStatus> checks,
             List<ActionStatus> actions,
-            List<Problem> differences) {
+            List<Problem> differences,
+            Optional<ActionsSnapshot> snapshot) {
 
         boolean isValidFor(StatusInput now, Instant at) {
             return !at.isBefore(from)
@@ -237,7 +248,8 @@ public final class ServiceSection {
                                 UnreliableStates.stoppedUnexpectedly(records, page, status, actions.now()),
                                 UnreliableStates.localToSeveral(records, actions.available(), status.nodes()))
                         .flatMap(List::stream)
-                        .toList());
+                        .toList(),
+                Optional.of(actions));
     }
 
     /** Adds the scheduled checks that nodes have not reported yet. */
@@ -321,11 +333,19 @@ public final class ServiceSection {
     }
 
     /** Returns whether a service answered its probe with an error when the status was last assembled. */
-    public boolean isAnswering(String service) {
+    boolean isAnswering(String service) {
         return last.input()
                 .flatMap(input -> input.page().state(Level.SERVICES.key(service)))
                 .filter(record -> record.presence() == Presence.ANSWERING)
                 .isPresent();
+    }
+
+    /** Returns the reason why a service that was down when the status was last assembled must not be started. */
+    Optional<Objection> startRefusal(String service) {
+        String key = Level.SERVICES.key(service);
+        return last.snapshot()
+                .filter(actions -> !actions.isServing(key))
+                .flatMap(actions -> new RedisStartRules(actions).startRefusal(key));
     }
 
     private static <T> List<T> shown(Level level, List<ResourceStatus> all, Function<ResourceStatus, T> as) {

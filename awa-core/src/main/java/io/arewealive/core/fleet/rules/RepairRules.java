@@ -3,6 +3,8 @@ package io.arewealive.core.fleet.rules;
 import io.arewealive.core.fleet.action.ActionOrder;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
+import io.arewealive.core.fleet.action.MasterRules.Objection;
+import io.arewealive.core.fleet.action.RedisStartRules;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.Level;
@@ -84,7 +86,8 @@ public record RepairRules(FleetView view) {
                 .packageOf(key)
                 .map(name -> "the package " + name + " runs it")
                 .or(() -> actions.maintenanceOf(key).map(name -> name + " is in maintenance"))
-                .or(() -> actions.masterRules().rival(key).map(other -> other + " is a master, too"));
+                .or(() -> actions.masterRules().rival(key).map(other -> other + " is a master, too"))
+                .or(() -> new RedisStartRules(actions).startRefusal(key).map(Objection::reason));
     }
 
     private Optional<String> ofHost(ServiceDefinition service) {

@@ -96,7 +96,8 @@ final class StateReports {
                 new Ties(
                         hasHadNode(before, view),
                         isSwitchable(before, view),
-                        definition.handling().endpoint().port()));
+                        definition.handling().endpoint().port(),
+                        definition.handling().isRedis()));
         boolean isNew =
                 before.isEmpty() && (definition.level() == Level.CHECKS ? !found.isHealthy() : !view.isStartingUp());
         return ServiceEvents.of(before, current, isNew, cause)

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param repairedService the name of the service that a check repairs
  * @param units queries systemd, if the service's commands name units; the call blocks
  * @param endpoint the address for alerts, and the port for commands
+ * @param isRedis whether the service has the {@code redis} probe
  */
 public record Handling(
         Set<String> local,
@@ -25,7 +26,8 @@ public record Handling(
         Optional<CheckRepair> action,
         Optional<String> repairedService,
         Optional<Supplier<UnitState>> units,
-        Endpoint endpoint) {
+        Endpoint endpoint,
+        boolean isRedis) {
 
     public static final String PROBE = "probe";
 
@@ -40,19 +42,31 @@ public record Handling(
 
     public static Handling ofService(Set<String> local, boolean restarts, Optional<String> packageName) {
         return new Handling(
-                local, restarts, packageName, Optional.empty(), Optional.empty(), Optional.empty(), Endpoint.UNKNOWN);
+                local,
+                restarts,
+                packageName,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Endpoint.UNKNOWN,
+                false);
     }
 
     public static Handling ofCheck(Optional<CheckRepair> action, Optional<String> repairedService) {
         return new Handling(
-                Set.of(), false, Optional.empty(), action, repairedService, Optional.empty(), Endpoint.UNKNOWN);
+                Set.of(), false, Optional.empty(), action, repairedService, Optional.empty(), Endpoint.UNKNOWN, false);
     }
 
     public Handling withUnits(Supplier<UnitState> query) {
-        return new Handling(local, restarts, packageName, action, repairedService, Optional.of(query), endpoint);
+        return new Handling(
+                local, restarts, packageName, action, repairedService, Optional.of(query), endpoint, isRedis);
     }
 
     public Handling withEndpoint(Endpoint other) {
-        return new Handling(local, restarts, packageName, action, repairedService, units, other);
+        return new Handling(local, restarts, packageName, action, repairedService, units, other, isRedis);
+    }
+
+    public Handling withRedis(boolean other) {
+        return new Handling(local, restarts, packageName, action, repairedService, units, endpoint, other);
     }
 }

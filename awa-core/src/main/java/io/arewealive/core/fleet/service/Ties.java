@@ -8,7 +8,8 @@ package io.arewealive.core.fleet.service;
  * @param isSwitchable whether the service is a master, and some node has had a command to change the roles in the
  *     service's group
  * @param port the service's port, for the commands of other services in its group; empty if it is unknown
+ * @param isRedis whether the service has the {@code redis} probe
  */
-public record Ties(boolean hasHadNode, boolean isSwitchable, String port) {
-    public static final Ties NONE = new Ties(false, false, "");
+public record Ties(boolean hasHadNode, boolean isSwitchable, String port, boolean isRedis) {
+    public static final Ties NONE = new Ties(false, false, "", false);
 }

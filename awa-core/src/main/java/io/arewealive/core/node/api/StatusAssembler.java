@@ -369,7 +369,7 @@ public final class StatusAssembler {
 
     private Sections withServices(RecordSnapshot now, ClusterStatus status, List<Problem> added) {
         Sections withServices = services.addTo(status.sections(), now, status);
-        added.addAll(ServiceProblems.of(withServices, services::isAnswering, wall.get(), wording(status)));
+        added.addAll(ServiceProblems.of(withServices, services, wall.get(), wording(status)));
         added.addAll(services.differences());
         added.addAll(UnreadableRecords.of(now).problems(wording(status)));
         return withServices;

@@ -33,6 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceProblemsTest {
+
+    private final ServiceSection section = new ServiceSection(() -> Instant.EPOCH);
     @ParameterizedTest
     @CsvSource({
         "service, '', start, false",
@@ -61,7 +63,7 @@ class ServiceProblemsTest {
                 .toList();
 
         List<Problem> problems = ServiceProblems.of(
-                Sections.EMPTY.with(Section.SERVICES, services), name -> false, Instant.EPOCH, Wording.COMMANDS);
+                Sections.EMPTY.with(Section.SERVICES, services), section, Instant.EPOCH, Wording.COMMANDS);
 
         assertEquals(isFault, problems.stream().anyMatch(each -> each.code() == ProblemCode.SEVERAL_MASTERS));
     }
@@ -111,7 +113,7 @@ class ServiceProblemsTest {
 
         List<Problem> problems = ServiceProblems.of(
                 Sections.EMPTY.with(Section.SERVICES, List.of(service)),
-                name -> false,
+                section,
                 Instant.EPOCH,
                 Wording.COMMANDS);
 
@@ -139,7 +141,7 @@ class ServiceProblemsTest {
                 .toList();
 
         List<Problem> problems = ServiceProblems.of(
-                Sections.EMPTY.with(Section.SERVICES, services), name -> false, Instant.EPOCH, Wording.COMMANDS);
+                Sections.EMPTY.with(Section.SERVICES, services), section, Instant.EPOCH, Wording.COMMANDS);
 
         assertEquals(
                 List.of("service s30"),

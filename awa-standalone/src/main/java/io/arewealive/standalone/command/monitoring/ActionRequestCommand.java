@@ -82,14 +82,15 @@ final class ActionRequestCommand extends ServerCommand {
                     + " it is lost.")
     private boolean idempotent;
 
-    private final SwitchOptions switchOptions = new SwitchOptions();
+    private final ReplicationOptions replicationOptions = new ReplicationOptions();
 
-    /** The options of the actions that change the primary. */
-    private static final class SwitchOptions {
+    /** The options of the actions that can lose replicated data. */
+    private static final class ReplicationOptions {
 
         @Option(
                 names = "--skip-replication-check",
-                description = "Switch even if the new primary is not replicating. This can lose data.")
+                description = "Switch even if the new primary is not known to be replicating, or start a failed Redis"
+                        + " primary even if it has a running replica. This can lose data.")
         private boolean skipsReplicationCheck;
     }
 
@@ -103,8 +104,8 @@ final class ActionRequestCommand extends ServerCommand {
     static CommandLine line(Shell shell, String level, String action, String description) {
         var command = new ActionRequestCommand(shell, level, action);
         var line = new CommandLine(command);
-        if (command.changesPrimary()) {
-            line.addMixin("switch", command.switchOptions);
+        if (command.changesPrimary() || command.startsService()) {
+            line.addMixin("replication", command.replicationOptions);
         }
         line.getCommandSpec().name(action).usageMessage().description(description);
         return line;
@@ -112,6 +113,10 @@ final class ActionRequestCommand extends ServerCommand {
 
     private boolean changesPrimary() {
         return action.equals("switch") || action.equals("rolling_restart");
+    }
+
+    private boolean startsService() {
+        return level.equals("services") && (action.equals("start") || action.equals("restart"));
     }
 
     @Override
@@ -123,7 +128,7 @@ final class ActionRequestCommand extends ServerCommand {
                 .add("retries", retries)
                 .add("idempotent", idempotent);
         Optional.ofNullable(expires).ifPresent(time -> command.add("expires", time));
-        if (switchOptions.skipsReplicationCheck) {
+        if (replicationOptions.skipsReplicationCheck) {
             command.add("skip_replication_check", true);
         }
         long lastEvent = changesPrimary() ? server.events().last(EventStream.CLUSTER) : 0;
