@@ -163,6 +163,7 @@ final class SimFleet implements Background {
         if (command instanceof Command.WriteAndPublish write) {
             write.events().stream()
                     .filter(event -> "repair".equals(event.details().get("state")))
+                    .filter(event -> "restart".equals(event.details().get("action")))
                     .forEach(event -> assertTrue(
                             failures.getOrDefault(Level.SERVICES.key(event.subject()), 0) >= RETRIES,
                             "repair of what is unconfirmed: " + event.subject()));
@@ -174,7 +175,7 @@ final class SimFleet implements Background {
         RegistrySnapshot records = RegistrySnapshot.of(process.context.records().snapshot());
         boolean isRepair = Optional.ofNullable(records.actions().get(id))
                 .flatMap(StoredRecord::record)
-                .filter(action -> action.options().isRepair())
+                .filter(action -> action.options().isRepair() && action.order().counterpart().isEmpty())
                 .isPresent();
         if (isRepair && begunRepairs.add(id)) {
             world.require(latestProbes.get(daemon.key()).contains(true), "repair without evidence", daemon);

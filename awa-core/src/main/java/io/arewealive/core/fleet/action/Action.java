@@ -36,13 +36,18 @@ public record Action(
 
     /** Creates the action for an automatic restart of a service, already marked as running on this node. */
     public static Action repair(long id, String service, Assignment self, Instant now) {
+        return automatic(id, new ActionOrder(Level.SERVICES, ActionType.RESTART, service), "repair=restart", self, now);
+    }
+
+    /** Creates an action that no operator has requested, already marked as running on this node. */
+    public static Action automatic(long id, ActionOrder order, String author, Assignment self, Instant now) {
         return new Action(
                 id,
-                new ActionOrder(Level.SERVICES, ActionType.RESTART, service),
+                order,
                 Optional.empty(),
                 OptionalLong.empty(),
                 new ActionOptions(Optional.empty(), 0, false, true, false),
-                "repair=restart",
+                author,
                 ActionProgress.initial(now).startedBy(self, now));
     }
 

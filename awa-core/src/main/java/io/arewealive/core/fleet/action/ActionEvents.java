@@ -42,7 +42,7 @@ public final class ActionEvents {
                 Map.of("author", author, "state", "ordered"));
     }
 
-    /** Reports that a node restarts a service after a failure. */
+    /** Reports that a node repairs a service after a failure. */
     public static ClusterEventDraft repairBegins(Action action, String failure) {
         return notice(action, Severity.INFO, "repair", " begins" + by(action) + ", after its failure: " + failure);
     }

@@ -66,7 +66,7 @@ public record ActionsSnapshot(
                 } else if (isMisplaced(action, self)) {
                     next.add(action.refused(misplaced(action.order()), now));
                 } else if (waitsFor(action).isEmpty()
-                        && assignee(action)
+                        && assignee(action.order())
                                 .filter(who -> who.node().equals(self.node()))
                                 .isPresent()) {
                     next.add(action.started(self, now));
@@ -146,7 +146,7 @@ public record ActionsSnapshot(
         return action.when().isEmpty()
                 && delay(action).isEmpty()
                 && states.containsKey(action.order().key())
-                && assignee(action)
+                && assignee(action.order())
                         .filter(who -> who.node().equals(self.node()) && !homes().mayRun(who, action.order()))
                         .isPresent();
     }
@@ -223,7 +223,7 @@ public record ActionsSnapshot(
         if (order.type() == ActionType.DEMOTE
                 && action.when().isEmpty()
                 && delay(action).isEmpty()
-                && assignee(action).isEmpty()) {
+                && assignee(action.order()).isEmpty()) {
             // No online node can run the demote action, so fail the action instead of waiting. The master's host may be
             // lost, and an operator must decide how to continue.
             return Optional.of("no node that is online has " + setting(order));
@@ -255,10 +255,10 @@ public record ActionsSnapshot(
     /** Returns what a waiting action is waiting for; empty if it can start. */
     public Optional<String> waitsFor(Action action) {
         return delay(action)
-                .or(() -> assignee(action).isPresent()
+                .or(() -> assignee(action.order()).isPresent()
                         ? Optional.empty()
                         : Optional.of("for a node that can do it: none that is online has " + setting(action.order())))
-                .or(() -> assignee(action)
+                .or(() -> assignee(action.order())
                         .filter(who -> !homes().mayRun(who, action.order()))
                         .map(any ->
                                 "for the node on the host of " + action.order().name()));
@@ -284,7 +284,7 @@ public record ActionsSnapshot(
      */
     private Optional<String> maintenance(Action action) {
         String key = action.order().key();
-        Optional<NodeId> runner = assignee(action).map(Prober::node);
+        Optional<NodeId> runner = assignee(action.order()).map(Prober::node);
         return maintenanceOf(key)
                 .or(() -> nodes.stream()
                         .filter(node -> node.maintenance().isPresent())
@@ -307,6 +307,12 @@ public record ActionsSnapshot(
                 .filter(instance -> host.isPresent() && host.equals(hostOf(instance)))
                 .map(Level::nameIn)
                 .findFirst();
+    }
+
+    /** Returns true if the target, the target's instance, or a node on the target's host is in maintenance. */
+    public boolean isAffectedByMaintenance(String key) {
+        return maintenanceOf(key).isPresent()
+                || nodes.stream().anyMatch(node -> node.maintenance().isPresent() && isOn(node.id(), hostOf(key)));
     }
 
     private Optional<String> hostOf(String key) {
@@ -378,15 +384,22 @@ public record ActionsSnapshot(
                 + order.type().word();
     }
 
+    /** Returns true if the given node is the one that runs an action, and is on a host that allows it. */
+    public boolean isRunBy(NodeId node, ActionOrder order) {
+        return assignee(order)
+                .filter(who -> who.node().equals(node) && homes().mayRun(who, order))
+                .isPresent();
+    }
+
     /**
      * Returns the node that runs an action. For a service, a node on the service's host is preferred. For an instance,
      * a node on a different host is preferred, because a node that stops its own host does not see the outcome.
      * Rendezvous hashing decides between equally suitable nodes.
      */
-    private Optional<Prober> assignee(Action action) {
-        String key = action.order().key();
+    private Optional<Prober> assignee(ActionOrder order) {
+        String key = order.key();
         Optional<String> host = hostOf(key);
-        boolean wantsHost = action.order().level() == Level.SERVICES;
+        boolean wantsHost = order.level() == Level.SERVICES;
         // The first comparison below prefers the nodes that may run the command: a command that acts on the local host
         // may run only on the target's host. Earlier versions do not report which of their commands act on the local
         // host. Skip the comparison while a node with such a version is available, so that all nodes choose the same
@@ -394,8 +407,8 @@ public record ActionsSnapshot(
         boolean isAgreed =
                 available.stream().allMatch(prober -> prober.bindings().isPresent());
         return available.stream()
-                .filter(prober -> prober.can(action.order().type().word(), key))
-                .max(comparing((Prober prober) -> !isAgreed || homes().mayRun(prober, action.order()))
+                .filter(prober -> prober.can(order.type().word(), key))
+                .max(comparing((Prober prober) -> !isAgreed || homes().mayRun(prober, order))
                         .thenComparing(prober -> isOn(prober.node(), host) == wantsHost)
                         .thenComparing(prober -> RendezvousHash.of(key, prober.node())));
     }

@@ -19,6 +19,7 @@ import io.arewealive.core.fleet.probe.Background;
 import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.rules.DemotionRules;
 import io.arewealive.core.fleet.rules.FleetView;
 import io.arewealive.core.fleet.rules.RepairRules;
 import io.arewealive.core.fleet.service.DesiredServiceState;
@@ -248,8 +249,12 @@ public final class ActionExecutor {
                     && !action.options().skipsReplicationCheck()) {
                 first = new RedisStartRules(view().actions()).before(first, definition.key());
             }
+        } else if (action.order().type() == ActionType.DEMOTE) {
+            first = Step.interruptible(
+                    DemotionRules.before(
+                            steps.of(action.order()), action.order(), revision(records, action), this::view),
+                    () -> reasonToYield(action));
         } else {
-
             first = new RepairRules(view())
                     .forbidQueuedRestart(definition.key())
                     .map(why -> Step.failed("it has not begun: " + why))
@@ -332,9 +337,9 @@ public final class ActionExecutor {
             next = desired.stopped(action.order().type().expectsStopped());
         }
         next = action.order().type().role().map(next::withRole).orElse(next);
-        // If the action has started or stopped the target, write the desired state even if it is unchanged. The new
-        // revision makes the monitoring node probe at once.
-        if (changes || !next.equals(desired)) {
+        // If the action has started, stopped or repaired the target, write the desired state even if it is unchanged.
+        // The new revision makes the monitoring node probe at once.
+        if (changes || action.options().isRepair() || !next.equals(desired)) {
             writes.add(records.desiredStateWrite(key, next));
         }
         if (next.stopped() && records.restarts(key).isPresent()) {
@@ -358,8 +363,10 @@ public final class ActionExecutor {
         String key = next.order().key();
         List<KvWrite> writes = new ArrayList<>();
         ActionAttempt attempt = attempts.get(next.id());
-        boolean isOnlyRestart =
-                records.restarts(key).filter(each -> each.series().count() == 1).isPresent();
+        boolean isOnlyRestart = next.order().type() == ActionType.RESTART
+                && records.restarts(key)
+                        .filter(each -> each.series().count() == 1)
+                        .isPresent();
         if (attempt != null && attempt.isOver && !attempt.hasRunCommand && isOnlyRestart) {
             // The repair failed before any command ran, so delete the record of a restart that never happened.
             writes.add(new KvWrite.Unset(ServiceRecords.RESTARTS.key(key)));

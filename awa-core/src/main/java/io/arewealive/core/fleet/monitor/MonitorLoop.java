@@ -12,6 +12,7 @@ import io.arewealive.core.fleet.registry.ActionRecords;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
 import io.arewealive.core.fleet.rules.FleetView;
+import io.arewealive.core.fleet.rules.RepeatedDemotions;
 import io.arewealive.core.fleet.rules.TargetController;
 import io.arewealive.core.fleet.rules.TargetDecision;
 import io.arewealive.core.fleet.service.CheckRepair;
@@ -26,6 +27,7 @@ import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.kv.KvWrite;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ public final class MonitorLoop {
     private final Map<String, DefinitionSource> sources = new ConcurrentHashMap<>();
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final Set<String> writing = ConcurrentHashMap.newKeySet();
+    private final RepeatedDemotions demotions = new RepeatedDemotions();
     private long updateNanos;
     private Optional<ProberInputs> verified = Optional.empty();
 
@@ -186,6 +189,9 @@ public final class MonitorLoop {
                 });
             }
         }
+        if (canWrite && all.isComplete()) {
+            isolation.accept("the demotion of replaced primaries", () -> demoteAgain(view, all));
+        }
         RegistrySnapshot records = view.records();
         return canWrite
                 && targets.all().isEmpty()
@@ -284,24 +290,40 @@ public final class MonitorLoop {
                 < ActionExecutor.MAX_RUNNING;
     }
 
-    /**
-     * Returns the change that queues an automatic restart on this node. The write fails if an action has been requested
-     * or the desired state has changed since the snapshot. Actions that are requested later wait for this restart.
-     */
+    /** Returns the change that queues an automatic restart on this node. */
     private Change restart(ServiceDefinition service, RestartRecord record, FleetView view, RecordSnapshot all) {
         String key = service.key();
-        long id = ActionRecords.lastId(all) + 1;
-        var self = new Assignment(view.status().viewerId(), view.status().viewer(), context.incarnation());
-        Action action = Action.repair(id, service.name(), self, view.now());
-        return new Change(
-                List.of(
-                        new KvWrite.RequireRevision(
-                                ServiceRecords.DESIRED_STATES.key(key),
-                                view.records().desiredRevision(key)),
-                        ServiceRecords.RESTARTS.writeAt(all.revision(ServiceRecords.RESTARTS, key), key, record),
-                        ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(id), action),
-                        ActionRecords.LAST_ID.writeAt(all.revision(ActionRecords.LAST_ID, ""), "", id)),
-                List.of(ActionEvents.repairBegins(action, record.reason())));
+        Action action = Action.repair(ActionRecords.lastId(all) + 1, service.name(), self(view), view.now());
+        KvWrite history = ServiceRecords.RESTARTS.writeAt(all.revision(ServiceRecords.RESTARTS, key), key, record);
+        return queue(action, record.reason(), List.of(history), all);
+    }
+
+    private void demoteAgain(FleetView view, RecordSnapshot all) {
+        demotions.takeDue(view, now()).filter(any -> hasRoomForAction(view)).ifPresent(order -> {
+            Action action = Action.automatic(ActionRecords.lastId(all) + 1, order, "AWA", self(view), view.now());
+            String failure =
+                    "it runs as a second primary beside " + order.counterpart().orElseThrow();
+            write(ActionRecords.LAST_ID.key(""), queue(action, failure, List.of(), all));
+        });
+    }
+
+    private Assignment self(FleetView view) {
+        return new Assignment(view.status().viewerId(), view.status().viewer(), context.incarnation());
+    }
+
+    /**
+     * Returns the change that queues a repair. The write fails if an action has been requested or the desired state has
+     * changed since the snapshot. Actions that are requested later wait for this repair.
+     */
+    private static Change queue(Action repair, String failure, List<KvWrite> others, RecordSnapshot all) {
+        String key = repair.order().key();
+        List<KvWrite> writes = new ArrayList<>();
+        writes.add(new KvWrite.RequireRevision(
+                ServiceRecords.DESIRED_STATES.key(key), RegistrySnapshot.of(all).desiredRevision(key)));
+        writes.addAll(others);
+        writes.add(ActionRecords.ACTIONS.writeAt(0, ActionRecords.name(repair.id()), repair));
+        writes.add(ActionRecords.LAST_ID.writeAt(all.revision(ActionRecords.LAST_ID, ""), "", repair.id()));
+        return new Change(writes, List.of(ActionEvents.repairBegins(repair, failure)));
     }
 
     private void askSystemd(TargetController target) {

@@ -8,7 +8,6 @@ import io.arewealive.core.fleet.action.ActionsSnapshot;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.ReplicationRecord;
-import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.fleet.service.ServiceInfo;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.heartbeat.InstanceStatus;
@@ -180,9 +179,7 @@ record ActionSequences(RegistrySnapshot page, ActionsSnapshot actions, List<Inst
     }
 
     private boolean isInMaintenance(ServiceStatus service) {
-        return actions.maintenanceOf(Level.SERVICES.key(service.name())).isPresent()
-                || ServiceHosts.nodesOn(service.host(), actions.nodes()).stream()
-                        .anyMatch(node -> node.maintenance().isPresent());
+        return actions.isAffectedByMaintenance(Level.SERVICES.key(service.name()));
     }
 
     private static void restart(ServiceStatus service, List<ActionRequest> steps) {

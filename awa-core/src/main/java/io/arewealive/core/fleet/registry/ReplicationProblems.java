@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Reports disconnected replicas, and services whose actual role differs from the expected role. AWA only reports these
- * problems and does not repair them.
- */
+/** Reports disconnected replicas, and services whose actual role differs from the expected role. */
 public record ReplicationProblems(RegistrySnapshot records, ActionsSnapshot actions, ClusterStatus status) {
 
     List<Problem> find() {

@@ -50,7 +50,7 @@ public record RepairRules(FleetView view) {
         return maintenanceOfNode().or(() -> ofHost(service));
     }
 
-    private Optional<String> maintenanceOfNode() {
+    Optional<String> maintenanceOfNode() {
         ClusterStatus status = view.status();
         return status.nodes().stream()
                 .filter(node -> node.id().equals(status.viewerId())
