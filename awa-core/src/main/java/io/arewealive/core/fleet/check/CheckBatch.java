@@ -70,6 +70,10 @@ record CheckBatch(
         forwardNodes = List.copyOf(forwardNodes);
     }
 
+    CheckBatch withChecks(String other) {
+        return new CheckBatch(id, origin, author, expires, repairs, other, signature, nodes, forwardNodes);
+    }
+
     /** Returns a copy of this request that tells the receiver to forward it to the given nodes. */
     CheckBatch forwardedTo(List<String> others) {
         return new CheckBatch(id, origin, author, expires, repairs, checks, signature, nodes, others);

@@ -39,6 +39,8 @@ import java.util.TreeMap;
  */
 public record CheckDefinition(String name, Map<String, String> fields) implements PartSettings {
 
+    static final String PASSWORD = "password";
+
     private static final String TYPE = "type";
     private static final String ACTION = "action";
     private static final String COOLDOWN = "cooldown";

@@ -40,6 +40,10 @@ public record ScheduledCheck(
         return interval.equals(other.interval) && check.equals(other.check) && seal.equals(other.seal);
     }
 
+    public ScheduledCheck withCheck(String other) {
+        return new ScheduledCheck(type, depends, interval, other, author, since, seal, nodes, repairs);
+    }
+
     public ScheduledCheck withNodes(NodeNames other) {
         return new ScheduledCheck(type, depends, interval, check, author, since, seal, other, repairs);
     }

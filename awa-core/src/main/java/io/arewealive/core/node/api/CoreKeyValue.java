@@ -63,10 +63,10 @@ public final class CoreKeyValue implements KeyValue {
     @Override
     public Reading<Optional<KvEntry>> get(String key, Consistency consistency, Duration timeout) {
         KvKeys.requireKey(key);
-        if (consistency == Consistency.LOCAL) {
-            return local(keys().view().find(key));
-        }
-        return linear(timeout, (token, left) -> new Input.ReadKey(token, key, left.toNanos()));
+        Reading<Optional<KvEntry>> reading = consistency == Consistency.LOCAL
+                ? local(keys().view().find(key))
+                : linear(timeout, (token, left) -> new Input.ReadKey(token, key, left.toNanos()));
+        return MaskedReads.of(reading);
     }
 
     @Override
@@ -132,7 +132,7 @@ public final class CoreKeyValue implements KeyValue {
         if (wait.isNegative() || wait.compareTo(MAX_WAIT) > 0) {
             throw new IllegalArgumentException("wait " + wait.toMillis() + "ms must lie between 0 and 1m");
         }
-        return sources.history().since(prefix, revision, limit, wait);
+        return MaskedReads.of(sources.history().since(prefix, revision, limit, wait));
     }
 
     private static void requireRevision(long revision) {
@@ -145,7 +145,7 @@ public final class CoreKeyValue implements KeyValue {
     @Override
     public KvWatch watch(String prefix, long revision, KvListener listener) {
         requireRevision(revision);
-        return sources.watches().start(prefix, revision, listener);
+        return sources.watches().start(prefix, revision, MaskedReads.of(listener));
     }
 
     @Override
