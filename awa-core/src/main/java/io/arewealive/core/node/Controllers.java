@@ -8,6 +8,7 @@ import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.NodeFailover;
 import io.arewealive.core.failover.hook.ScriptDriver;
 import io.arewealive.core.failover.lease.CpuLimit;
+import io.arewealive.core.fleet.check.CheckPasswords;
 import io.arewealive.core.fleet.check.CheckService;
 import io.arewealive.core.fleet.check.ScheduledChecks;
 import io.arewealive.core.fleet.execution.ActionExecutor;
@@ -27,6 +28,7 @@ import io.arewealive.core.settings.CheckSettings;
 import io.arewealive.core.settings.DriverSettings;
 import io.arewealive.core.settings.ExecSettings;
 import io.arewealive.core.settings.PackageSettings;
+import io.arewealive.core.settings.SharedSettings;
 import io.arewealive.core.settings.WorkerSettings;
 import io.arewealive.event.Events;
 import io.arewealive.failover.Driver;
@@ -121,7 +123,8 @@ final class Controllers {
                 ExecSettings.of(config),
                 allowed::readKeys,
                 allowed.group(),
-                resources.data().map(directory -> directory.resolve("checks")));
+                resources.data().map(directory -> directory.resolve("checks")),
+                new CheckPasswords(new SharedSettings(config).cipher(), allowed.encryptsPasswords()));
         try {
             return new CheckService(threads, rules, probeTypes, probeContext, resources.requests(), context);
         } catch (IOException e) {

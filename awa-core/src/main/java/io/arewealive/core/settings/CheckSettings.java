@@ -27,8 +27,10 @@ import java.util.Optional;
  * @param group the number of nodes to which a check is sent directly
  * @param roots the directories below which checks can read files
  * @param maxFileBytes the maximum size of a file that a check searches for text
+ * @param encryptsPasswords whether the passwords of scheduled checks are stored encrypted
  */
-public record CheckSettings(List<Path> keys, int group, List<Path> roots, long maxFileBytes) {
+public record CheckSettings(
+        List<Path> keys, int group, List<Path> roots, long maxFileBytes, boolean encryptsPasswords) {
 
     private static final long DEFAULT_MAX_FILE_BYTES = 4L << 30;
     private static final int MAX_KEY_BYTES = 64 << 10;
@@ -48,7 +50,8 @@ public record CheckSettings(List<Path> keys, int group, List<Path> roots, long m
                 values.find(CheckKeys.ROOTS).orElseGet(CheckSettings::allDrives).stream()
                         .map(root -> root.getRoot() == null ? root : root.toAbsolutePath())
                         .toList(),
-                values.find(CheckKeys.MAX_FILE).orElse(DEFAULT_MAX_FILE_BYTES));
+                values.find(CheckKeys.MAX_FILE).orElse(DEFAULT_MAX_FILE_BYTES),
+                values.find(CheckKeys.ENCRYPT_PASSWORDS).orElse(false));
     }
 
     /** Returns {@code /}, or on Windows the root of each drive. */

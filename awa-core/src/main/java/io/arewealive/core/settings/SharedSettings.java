@@ -41,6 +41,11 @@ public final class SharedSettings {
                 .map(SecretCipher::new);
     }
 
+    /** Returns the cipher for secrets that are stored in the cluster; empty if the cluster has no keys. */
+    public Optional<SecretCipher> cipher() {
+        return cipher;
+    }
+
     /** Returns whether a setting, or a family of settings, can be set for all nodes. */
     public static boolean isShared(String key) {
         return KEYS.matcher(key).matches() && Catalogue.find(key).isPresent();

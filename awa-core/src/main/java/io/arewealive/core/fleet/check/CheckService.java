@@ -51,6 +51,7 @@ public final class CheckService implements AutoCloseable {
     private final Threads threads;
     private final ControllerContext context;
     private final ProbeTypes kinds;
+    private final CheckPasswords passwords;
     private final CheckDistributor distributor;
     private final CheckRunner runner;
     private final CheckReceiver receiver;
@@ -68,9 +69,15 @@ public final class CheckService implements AutoCloseable {
      * @param keys the public keys of operators whose signatures are valid, read from their files on each call
      * @param group the maximum number of nodes that are contacted directly
      * @param ledger the file that records started runs; if empty, the records are only in memory
+     * @param passwords protects the passwords of scheduled checks
      */
     public record Rules(
-            String cluster, ExecSettings exec, Supplier<List<PublicKey>> keys, int group, Optional<Path> ledger) {}
+            String cluster,
+            ExecSettings exec,
+            Supplier<List<PublicKey>> keys,
+            int group,
+            Optional<Path> ledger,
+            CheckPasswords passwords) {}
 
     /** Starts to accept requests from other nodes. */
     public CheckService(
@@ -84,6 +91,7 @@ public final class CheckService implements AutoCloseable {
         this.threads = threads;
         this.context = context;
         this.kinds = kinds;
+        this.passwords = rules.passwords();
         this.executor = new ElasticExecutor(threads.factory("awa-check-" + threads.node()), MAX_THREADS, MAX_QUEUED);
         this.probeThreads = new BackgroundThreads(threads, "awa-check-probe", MAX_PROBES);
         this.clock = new ScheduledThreadPoolExecutor(1, threads.factory("awa-checks-" + threads.node()));
@@ -135,6 +143,10 @@ public final class CheckService implements AutoCloseable {
     /** Returns this node's current name from the node table. An operator may have renamed the node since startup. */
     String nodeName() {
         return context.snapshot().get().status().viewer();
+    }
+
+    public CheckPasswords passwords() {
+        return passwords;
     }
 
     /** Returns this node's check runner, for use by scheduled checks. */

@@ -161,7 +161,9 @@ public final class ScheduledChecks implements DefinitionSource {
         return plans.get(0);
     }
 
-    private ServiceDefinition definition(String name, ScheduledCheck scheduled) {
+    private ServiceDefinition definition(String name, ScheduledCheck stored) {
+        Optional<ScheduledCheck> decrypted = checkService.passwords().decrypt(name, stored);
+        ScheduledCheck scheduled = decrypted.orElse(stored);
         CheckDefinition check = alone(scheduled.check());
         if (!check.name().equals(name)) { // reject it, because it would replace the other check
             throw new IllegalArgumentException("it contains the check " + check.name());
@@ -174,7 +176,9 @@ public final class ScheduledChecks implements DefinitionSource {
                 .withHost(about.host())
                 .withInterval(scheduled.interval(), ServiceDefinition.DEFAULT_ACTION_TIMEOUT, RETRIES);
         CheckRunner runner = checkService.runner();
-        ObservingProbe probe = (now, timeout) -> asCheck(runner.observe(check, batch(scheduled, now)));
+        ObservingProbe probe = (now, timeout) -> decrypted.isPresent()
+                ? asCheck(runner.observe(check, batch(scheduled, now)))
+                : Observation.unknown("its password was encrypted with other keys; schedule the check again");
         Optional<CheckRepair> action = check.action()
                 .map(any -> failure -> runner.actions()
                         .run(check, batch(scheduled, runner.context().wall().get()), failure)

@@ -5,6 +5,7 @@ import io.arewealive.check.CheckStatus;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.state.ClusterEventDraft;
 import io.arewealive.core.consensus.state.ResourceMaintenance;
+import io.arewealive.core.fleet.check.CheckPasswords;
 import io.arewealive.core.fleet.check.ScheduledChecks;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
 import io.arewealive.core.fleet.registry.ServiceRecords;
@@ -59,18 +60,22 @@ public record CheckOperations(OperationContext context) {
         Instant now = context.clock().get();
         try {
             context.checks().requireValid(checks.toString());
+            CheckPasswords passwords = context.checks().passwords();
             return context.updates().<Collection<ScheduledCheck>>compute(records -> {
                 SortedMap<String, ScheduledCheck> all =
                         ScheduledChecks.of(records, checks, seals, interval, context.author(), now);
                 List<KvWrite> writes = new ArrayList<>();
                 List<ClusterEventDraft> events = new ArrayList<>();
                 all.forEach((name, check) -> {
-                    Optional<ScheduledCheck> previous = records.find(ServiceRecords.CHECKS, name);
-                    if (previous.filter(check::isEquivalent).isPresent()) {
+                    ScheduledCheck next = passwords.encrypt(name, check);
+                    Optional<ScheduledCheck> stored = records.find(ServiceRecords.CHECKS, name);
+                    Optional<ScheduledCheck> previous = stored.flatMap(old -> passwords.decrypt(name, old));
+                    boolean changesEncryption = stored.equals(previous) != next.equals(check);
+                    if (previous.filter(check::isEquivalent).isPresent() && !changesEncryption) {
                         return;
                     }
                     writes.add(
-                            ServiceRecords.CHECKS.writeAt(records.revision(ServiceRecords.CHECKS, name), name, check));
+                            ServiceRecords.CHECKS.writeAt(records.revision(ServiceRecords.CHECKS, name), name, next));
                     if (previous.filter(old -> old.check().equals(check.check()))
                             .isEmpty()) {
                         deleteResults(

@@ -30,10 +30,16 @@ public final class CheckKeys {
                     ValueTypes.size("1KiB", "1024GiB"),
                     "Maximum size of a file that a check searches for text.")
             .documentedDefault("4GiB");
+    public static final KeySpec<Boolean> ENCRYPT_PASSWORDS = KeySpec.of(
+                    "awa.checks.encrypt-passwords",
+                    ValueTypes.flag(),
+                    "Whether this node encrypts the password of each check that it schedules. The previous release"
+                            + " cannot run such a check.")
+            .documentedDefault("false");
 
     private CheckKeys() {}
 
     static List<KeySpec<?>> all() {
-        return List.of(OPERATORS, GROUP, ROOTS, MAX_FILE);
+        return List.of(OPERATORS, GROUP, ROOTS, MAX_FILE, ENCRYPT_PASSWORDS);
     }
 }

@@ -40,6 +40,11 @@ final class CheckNode implements Requests, AutoCloseable {
     private final Map<String, RequestHandler> handlers = new ConcurrentHashMap<>();
 
     CheckNode(Scenario cluster, Path directory, ExecSettings settings, List<PublicKey> keys) throws IOException {
+        this(cluster, directory, settings, keys, new CheckPasswords(Optional.empty(), false));
+    }
+
+    CheckNode(Scenario cluster, Path directory, ExecSettings settings, List<PublicKey> keys, CheckPasswords passwords)
+            throws IOException {
         ControllerContext virtual = cluster.n1.context();
         NodeSnapshot snapshot = virtual.snapshot().get();
         var context = new ControllerContext(
@@ -56,7 +61,8 @@ final class CheckNode implements Requests, AutoCloseable {
                 snapshot::status);
         service = new CheckService(
                 threads,
-                new CheckService.Rules("shop", settings, () -> keys, 3, Optional.of(directory.resolve("ledger"))),
+                new CheckService.Rules(
+                        "shop", settings, () -> keys, 3, Optional.of(directory.resolve("ledger")), passwords),
                 new ProbeTypes(),
                 probes,
                 this,
