@@ -52,6 +52,7 @@ class IdleTransactionIT {
                     .ignoreExceptions()
                     .until(() -> survivor.change(inserts("survivor")).applied());
             assertEquals("survivor", survivor.find("a").orElseThrow().content());
+            first.abort(Runnable::run); // close() would try to roll back on the session that the server has closed
         }
     }
 
