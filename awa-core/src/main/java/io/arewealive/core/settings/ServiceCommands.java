@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Analyzes the commands that are configured for a service, to determine which host and which systemd units they affect.
  */
 public record ServiceCommands(ServiceSettings service) {
-    private static final String PROGRAM = "\\s*(?:sudo\\s+(?:-\\S+\\s+)*)?(?:/\\S*/)?";
+    private static final String PROGRAM = "\\s*(?:sudo\\s+(?:-\\S++\\s++)*+)?(?:/\\S*/)?";
     private static final Pattern SERVICE_MANAGER =
             Pattern.compile(PROGRAM + "(?:systemctl|service)\\s.*", Pattern.DOTALL);
     private static final Pattern PROCESS_SEARCH = Pattern.compile(PROGRAM + "(?:pgrep|pidof)\\s.*", Pattern.DOTALL);
@@ -61,9 +61,14 @@ public record ServiceCommands(ServiceSettings service) {
         return Set.copyOf(local);
     }
 
-    /** Returns true if the service has commands, but no setting that says where they work. */
+    /**
+     * Returns true if the service has commands, and nothing says where they work. A call of the local service manager
+     * cannot work on another host, even if the service's host is an alias that matches no node.
+     */
     public boolean isLocalByDefault() {
-        return scope().isEmpty() && !byAction().isEmpty();
+        return scope().isEmpty()
+                && !byAction().isEmpty()
+                && byAction().values().stream().noneMatch(ServiceCommands::callsServiceManager);
     }
 
     private boolean worksAnywhere() {

@@ -113,7 +113,7 @@ class ServiceDefinitionsIT {
                         4),
                 db.service());
         assertEquals(
-                Handling.ofService(Set.of("probe", "start", "stop", "restart", "by-default"), true, Optional.empty())
+                Handling.ofService(Set.of("probe", "start", "stop", "restart"), true, Optional.empty())
                         .withUnits(new SystemdUnits(List.of("db.service"), programs.exec())),
                 db.handling());
         assertEquals(Duration.ofSeconds(9), db.actionTimeout());

@@ -28,7 +28,7 @@ class ServiceCommandsTest {
         var commands = new ServiceCommands(new ServiceSettings("web", settings));
 
         assertEquals(isLocal ? Set.of("start", "stop", "restart") : Set.of(), commands.localActions());
-        assertEquals(scope.isEmpty(), commands.isLocalByDefault());
+        assertEquals(scope.isEmpty() && !line.startsWith("systemctl"), commands.isLocalByDefault());
     }
 
     @Test

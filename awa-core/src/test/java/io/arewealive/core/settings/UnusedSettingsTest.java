@@ -37,7 +37,7 @@ class UnusedSettingsTest {
                 "tcp | port=80;package=db;repair=restart;restart=true | repair,restart",
                 "tcp | port=80;host=db.test;stop=/opt/db/stop | stop",
                 "tcp | port=80;host=db.test;stop=/opt/db/stop;commands=local | ",
-                "tcp | port=80;host=db.test;stop=systemctl stop db | stop"
+                "tcp | port=80;host=db.test;stop=systemctl stop db | "
             })
     void settingOfAServiceThatIsUnusedOrDoubtfulIsAWarning(String probe, String settings, @Nullable String unused) {
         var fixture = new ConfigFixture(directory).option("awa.services.x.probe", probe);
