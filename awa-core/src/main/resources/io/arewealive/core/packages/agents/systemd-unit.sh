@@ -36,13 +36,15 @@ query() {
 }
 
 # After a stop timeout, a unit with SendSIGKILL=no is "failed" although its process still runs. The result names only the first failure, such as that
-# of ExecStop, so other results count too, unless the unit leaves its children behind on purpose. Uses the last query.
+# of ExecStop, so other results count too, unless the unit leaves its children behind on purpose. "systemctl reset-failed" makes such a unit
+# "inactive", and does not touch its processes. Uses the last query.
 has_survivor() {
   case $result:$kill_mode in
     timeout:*) ;;
     *:process | *:none) return 1 ;;
   esac
-  [ "$active" = failed ] && [ -n "$group" ] &&
+  case $active in failed | inactive) ;; *) return 1 ;; esac
+  [ -n "$group" ] &&
     grep -qrs --include=cgroup.procs . "/sys/fs/cgroup$group" "/sys/fs/cgroup/unified$group" "/sys/fs/cgroup/systemd$group"
 }
 
@@ -161,7 +163,7 @@ stop() {
     stop_parts
     # shellcheck disable=SC2086 # one argument for each service
     if any_survivor "$own" $parts; then
-      echo 'ocf-exit-reason:it has failed in systemd, but its processes are still running' >&2
+      echo 'ocf-exit-reason:systemd considers it stopped, but its processes are still running' >&2
       while any_survivor "$own" $parts; do sleep 0.2; done
     fi
     exit 0
@@ -173,8 +175,7 @@ may_have_processes() {
   query
   case $active:$result in
     failed:timeout) ;;
-    failed:*) has_survivor ;;
-    inactive:*) return 1 ;;
+    failed:* | inactive:*) has_survivor ;;
   esac
 }
 
@@ -247,10 +248,8 @@ report_state() {
   [ "$load" = loaded ] || exit 5
   # shellcheck disable=SC2086 # one argument for each service
   if find_parts; then
-    case $(systemctl is-active -- $parts) in
-      *deactivating*) exit 1 ;;
-      *failed*) ! any_survivor $parts || exit 1 ;;
-    esac
+    case $(systemctl is-active -- $parts) in *deactivating*) exit 1 ;; esac
+    ! any_survivor $parts || exit 1
   fi
   exit 7
 }

@@ -247,9 +247,13 @@ class SystemdScriptIT {
         "failed, exit-code, control-group, '', 7",
         "failed, signal, process, 4711, 7",
         "failed, exit-code, none, 4711, 7",
-        "inactive, success, control-group, 4711, 7"
+        "inactive, success, control-group, 4711, 1",
+        "inactive, success, mixed, 4711, 1",
+        "inactive, success, control-group, '', 7",
+        "inactive, success, process, 4711, 7",
+        "inactive, success, none, 4711, 7"
     })
-    void remainingProcessesOfAFailedUnitCountUnlessItLeavesThemOnPurpose(
+    void remainingProcessesOfAUnitCountUnlessItLeavesThemOnPurpose(
             String active, String result, String killMode, String processes, int code) throws Exception {
         Files.writeString(home.resolve("cgroup.procs"), processes);
         state("ActiveState=" + active + " Result=" + result + " KillMode=" + killMode + " ControlGroup=/../../.."
@@ -259,21 +263,36 @@ class SystemdScriptIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"control-group, 4711, web.service", "control-group, '', ''", "process, 4711, ''"})
-    void killIncludesAFailedUnitOnlyIfAProcessHasSurvived(String killMode, String processes, String killed)
-            throws Exception {
+    @CsvSource({"4711, 1", "'', 7"})
+    void remainingProcessesOfAnInactiveDependentServiceCount(String processes, int code) throws Exception {
         Files.writeString(home.resolve("cgroup.procs"), processes);
-        state("Id=web.service ActiveState=failed Result=exit-code KillMode=" + killMode + " ControlGroup=/../../.."
-                + home);
+        Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
+        on("show", "cp once on-show; [ $5 != job.service ] || echo ControlGroup=/../../.." + home);
+
+        assertEquals(code, call(ResourceAction.MONITOR));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failed, control-group, 4711, web.service",
+        "failed, control-group, '', ''",
+        "failed, process, 4711, ''",
+        "inactive, control-group, 4711, web.service",
+        "inactive, process, 4711, ''"
+    })
+    void killIncludesAStoppedUnitOnlyIfAProcessHasSurvived(
+            String active, String killMode, String processes, String killed) throws Exception {
+        Files.writeString(home.resolve("cgroup.procs"), processes);
+        state("Id=web.service ActiveState=" + active + " KillMode=" + killMode + " ControlGroup=/../../.." + home);
 
         assertEquals(killed, output("kill").strip());
     }
 
     @ParameterizedTest
-    @CsvSource({"timeout", "exit-code"})
-    void stopWaitsForAProcessThatSystemdHasLeftBehind(String result) throws Exception {
+    @CsvSource({"failed, timeout", "failed, exit-code", "inactive, success"})
+    void stopWaitsForAProcessThatSystemdHasLeftBehind(String active, String result) throws Exception {
         Files.writeString(home.resolve("cgroup.procs"), "4711");
-        state("ActiveState=failed Result=" + result + " KillMode=control-group ControlGroup=/../../.." + home);
+        state("ActiveState=" + active + " Result=" + result + " KillMode=control-group ControlGroup=/../../.." + home);
         on("stop", "exit 0");
         on("show", "cp once on-show; [ $(grep -c ControlGroup calls) -lt 4 ] || : >cgroup.procs");
 
