@@ -84,7 +84,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                         ResourceAction.MONITOR,
                         QUERY_LIMIT),
                 lines.contains("LoadState=loaded")
-                        ? List.of()
+                        ? ContainerUnits.errors(lines)
                         : List.of("systemd cannot load it; see why with: systemctl status " + unit),
                 warnings(lines, all),
                 longLimits(lines));
@@ -98,7 +98,6 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     List<String> warnings(List<String> properties, List<Resource> all) {
         Set<String> agents = all.stream().map(Resource::agent).collect(Collectors.toSet());
         List<String> warnings = new ArrayList<>(new BootWarnings(unit, properties, agents).find());
-        warnings.addAll(ContainerWarnings.find(properties));
         if (properties.contains("RemainAfterExit=yes") || unit.endsWith(".target")) {
             warnings.add(
                     "it stays active without a process, so a crash goes unnoticed; specify the unit that runs the process, such as postgresql@15-main for postgresql");

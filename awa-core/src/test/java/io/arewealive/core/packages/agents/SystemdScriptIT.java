@@ -115,7 +115,7 @@ class SystemdScriptIT {
         "/usr/bin/dockerd --exec-root run, '', 0",
         "/opt/docker/bin/app run, '', 0"
     })
-    void containerThatCanOutliveItsUnitIsAWarning(String start, String stopPost, int warnings) throws Exception {
+    void containerThatCanOutliveItsUnitIsAnError(String start, String stopPost, int errors) throws Exception {
         Files.writeString(home.resolve("Triggers,ConsistsOf,BoundBy"), "job.service\n");
         Files.writeString(home.resolve("commands"), """
                 ExecStopPost={ path=/usr/bin/docker ; argv[]=/usr/bin/docker kill other ; ignore_errors=no }
@@ -127,11 +127,12 @@ class SystemdScriptIT {
                 """.formatted(start, stopPost));
         on("show", "cp once on-show; case $* in *ExecStart,ExecStopPost*web*job.service) cat commands; exit ;; esac");
 
-        List<String> found = new SystemdUnit("web", "web", Map.of())
-                .warnings(output("inspect").lines().toList(), List.of());
+        List<String> found = ContainerUnits.errors(output("inspect").lines().toList());
 
-        assertEquals(warnings, found.size(), found::toString);
+        assertEquals(errors, found.size(), found::toString);
         assertTrue(found.stream().allMatch(each -> each.startsWith("job.service runs a Docker")), found::toString);
+        String remedy = start.contains("compose") ? "=-docker compose down" : "=-docker rm -f NAME";
+        assertTrue(found.stream().allMatch(each -> each.contains("ExecStopPost" + remedy)), found::toString);
     }
 
     @Test

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Warns about units that run a Docker container. Such a unit's control group contains only the Docker client, so the
- * container can keep running after the unit has stopped.
+ * Finds units whose Docker container can outlive them. Such a unit's control group contains only the Docker client, so
+ * the container can keep running after the unit has stopped.
  */
-final class ContainerWarnings {
+final class ContainerUnits {
 
     /**
      * Matches a Docker command up to its verb: the program, followed by options or words such as {@code compose}, all
@@ -20,18 +20,20 @@ final class ContainerWarnings {
     private static final Pattern STOPS =
             Pattern.compile(DOCKER + "(rm\\s(?:[^;&|]*\\s)?(-v?fv?|--force)|kill|stop|down)\\s");
 
-    private ContainerWarnings() {}
+    private static final Pattern COMPOSE = Pattern.compile(DOCKER + "up\\s");
+
+    private ContainerUnits() {}
 
     /**
-     * Returns a warning for each unit that starts a container but does not stop it in {@code ExecStopPost}.
+     * Returns an error for each unit that starts a container but does not stop it in {@code ExecStopPost}.
      * {@code ExecStop} is not enough, because systemd skips it after a failed start, and killing the unit interrupts
      * it.
      *
      * @param properties the lines that the action {@code inspect} of {@code systemd-unit.sh} prints, with an empty line
      *     between two units
      */
-    static List<String> find(List<String> properties) {
-        List<String> warnings = new ArrayList<>();
+    static List<String> errors(List<String> properties) {
+        List<String> errors = new ArrayList<>();
         for (String block : String.join("\n", properties).split("\n\n", -1)) {
             if (has(block, "ExecStart=", STARTS) && !has(block, "ExecStopPost=", STOPS)) {
                 String unit = block.lines()
@@ -39,13 +41,15 @@ final class ContainerWarnings {
                         .map(line -> line.substring("Id=".length()))
                         .findFirst()
                         .orElse("it");
-                warnings.add(unit
+                String remedy = has(block, "ExecStart=", COMPOSE)
+                        ? "ExecStopPost=-docker compose down, with the same project options as in ExecStart"
+                        : "ExecStopPost=-docker rm -f NAME, with the name of the container";
+                errors.add(unit
                         + " runs a Docker container, which can keep running after the unit has stopped, so it may run on two hosts at once;"
-                        + " use the resource ocf:heartbeat:docker instead, or remove the container in the unit, as in"
-                        + " ExecStopPost=-docker rm -f NAME");
+                        + " on each host, add this line to the unit's [Service] section: " + remedy);
             }
         }
-        return warnings;
+        return errors;
     }
 
     private static boolean has(String block, String property, Pattern command) {
