@@ -21,6 +21,7 @@ import java.util.Optional;
  *     never delay the monitoring of a package
  * @param startsNoPrograms whether the program is known to start no other programs, so that no output has to be relayed
  *     for processes it leaves running
+ * @param isQueued whether it waits for a free slot; see {@link #queued}
  */
 public record ProgramCall(
         List<String> argv,
@@ -31,7 +32,8 @@ public record ProgramCall(
         boolean mayLeaveProcesses,
         String input,
         boolean isOfPackage,
-        boolean startsNoPrograms) {
+        boolean startsNoPrograms,
+        boolean isQueued) {
 
     /** Copies the mutable arguments. */
     public ProgramCall {
@@ -47,24 +49,51 @@ public record ProgramCall(
             Map<String, String> environment,
             Duration timeout,
             boolean stays) {
-        this(argv, user, directory, environment, timeout, stays, "", false, false);
+        this(argv, user, directory, environment, timeout, stays, "", false, false, false);
     }
 
     /** Returns a copy with this standard input. */
     public ProgramCall withInput(String text) {
         return new ProgramCall(
-                argv, user, directory, environment, timeout, mayLeaveProcesses, text, isOfPackage, startsNoPrograms);
+                argv,
+                user,
+                directory,
+                environment,
+                timeout,
+                mayLeaveProcesses,
+                text,
+                isOfPackage,
+                startsNoPrograms,
+                isQueued);
     }
 
     /** Returns a copy that belongs to a failover package. */
     public ProgramCall forPackage() {
         return new ProgramCall(
-                argv, user, directory, environment, timeout, mayLeaveProcesses, input, true, startsNoPrograms);
+                argv,
+                user,
+                directory,
+                environment,
+                timeout,
+                mayLeaveProcesses,
+                input,
+                true,
+                startsNoPrograms,
+                isQueued);
+    }
+
+    /**
+     * Returns a copy of a package's call that waits for a free slot instead of being rejected. Its timeout begins when
+     * the program starts. Queued calls have their own slots, so they never delay a stop, a fence or an address renewal.
+     */
+    public ProgramCall queued() {
+        return new ProgramCall(
+                argv, user, directory, environment, timeout, mayLeaveProcesses, input, true, startsNoPrograms, true);
     }
 
     /** Returns a copy for a program that starts no other programs. */
     public ProgramCall startingNoPrograms() {
-        return new ProgramCall(argv, user, directory, environment, timeout, true, input, isOfPackage, true);
+        return new ProgramCall(argv, user, directory, environment, timeout, true, input, isOfPackage, true, isQueued);
     }
 
     /** Creates a call that runs as the user of this process and in its working directory. */

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -30,7 +29,8 @@ import java.util.function.LongSupplier;
  * Runs programs, each in its own session, and kills the processes that they leave behind.
  *
  * <p>If this process is killed, a helper shell kills the programs; see {@link OrphanReaper}. At most 64 programs run at
- * the same time, plus 64 for failover packages. Thread-safe; the calling thread waits for the program.
+ * the same time. Failover packages have 64 more slots for {@linkplain ProgramCall#queued queued} calls, and another 64
+ * for their other calls. Thread-safe; the calling thread waits for the program.
  */
 public final class ProgramRunner implements AutoCloseable {
 
@@ -41,6 +41,7 @@ public final class ProgramRunner implements AutoCloseable {
     public static final String GROUP_VARIABLE = "AWA_RUN_GROUP";
 
     private static final int MAX_PROGRAMS = 64;
+    private static final int MAX_QUEUED = 1_024;
     /** The minimum interval between the starts of two programs. Programs of failover packages are exempt. */
     private static final Duration START_INTERVAL = Duration.ofMillis(25);
 
@@ -86,8 +87,9 @@ public final class ProgramRunner implements AutoCloseable {
     private final LongSupplier nanos;
     private final OrphanReaper reaper;
     private final Set<ProcessTree> running = ConcurrentHashMap.newKeySet();
-    private final Semaphore permits = new Semaphore(MAX_PROGRAMS);
-    private final Semaphore packagePermits = new Semaphore(MAX_PROGRAMS);
+    private final ProgramSlots slots = new ProgramSlots(MAX_PROGRAMS, 0);
+    private final ProgramSlots packageSlots = new ProgramSlots(MAX_PROGRAMS, 0);
+    private final ProgramSlots queuedSlots = new ProgramSlots(MAX_PROGRAMS, MAX_QUEUED);
     /** The control groups of programs that left processes running; each is removed when its processes have exited. */
     private final Set<Cgroup> nonEmptyGroups = ConcurrentHashMap.newKeySet();
 
@@ -117,18 +119,18 @@ public final class ProgramRunner implements AutoCloseable {
      * @throws IOException if no process can be created, and always on Windows
      * @throws IllegalArgumentException if a variable of the call is not valid in an environment
      * @throws InterruptedException if the calling thread is interrupted; the program has then been killed
-     * @throws RejectedExecutionException if 64 programs are already running, or this runner is closed
+     * @throws RejectedExecutionException if the call finds no free slot and cannot wait, or this runner is closed
      */
     public ExecutionResult run(ProgramCall job) throws IOException, InterruptedException {
         if (OperatingSystem.isWindows()) {
             throw new IOException(OperatingSystem.needsLinux("hooks, probes, checks and actions that run programs"));
         }
-        Semaphore mine = job.isOfPackage() ? packagePermits : permits;
-        if (closed || !mine.tryAcquire()) {
-            throw new RejectedExecutionException(
-                    closed ? "this node is shutting down" : MAX_PROGRAMS + " programs are already running");
-        }
+        ProgramSlots mine = job.isQueued() ? queuedSlots : job.isOfPackage() ? packageSlots : slots;
+        mine.acquire();
         try {
+            if (closed) {
+                throw new RejectedExecutionException("this node is shutting down");
+            }
             nonEmptyGroups.removeIf(Cgroup::remove);
             String id = UUID.randomUUID().toString();
             if (!job.isOfPackage()) {

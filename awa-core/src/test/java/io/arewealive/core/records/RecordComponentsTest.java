@@ -60,6 +60,7 @@ class RecordComponentsTest {
         packages.records.HostFacts,           with,               history
         process.ProgramCall,                           withInput,          input
         process.ProgramCall,                           forPackage,         isOfPackage
+        process.ProgramCall,                           queued,             isOfPackage isQueued
         process.ProgramCall,                           startingNoPrograms, mayLeaveProcesses startsNoPrograms
         """)
     void copyDiffersOnlyInTheseComponents(String record, String method, String expected)

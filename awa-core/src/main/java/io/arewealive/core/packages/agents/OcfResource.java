@@ -117,7 +117,7 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
             Execution asked = exec.runUnrecorded(
                     label,
                     new ProgramCall(command, Optional.empty(), Optional.empty(), environment(), METADATA_TIMEOUT, false)
-                            .forPackage());
+                            .queued());
             if (!asked.isDone()) {
                 throw new IOException(program + " meta-data " + ExitDescriptions.describe(asked));
             }

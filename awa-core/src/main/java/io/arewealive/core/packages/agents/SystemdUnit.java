@@ -70,7 +70,7 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
         Execution shown = exec.runUnrecorded(
                 label,
                 ProgramCall.of(SystemdScript.command("inspect", unit), QUERY_LIMIT)
-                        .forPackage());
+                        .queued());
         if (!shown.isDone()) {
             throw new IOException("it needs a host with systemd, but systemctl " + ExitDescriptions.describe(shown));
         }

@@ -127,7 +127,8 @@ public record ControlScript(String name, Path file, String node, Optional<Contro
                 environment,
                 timeout,
                 stays);
-        return exec.run("package " + name + ": " + word, job.forPackage());
+        boolean mayWait = word.equals("status") || word.equals("start");
+        return exec.run("package " + name + ": " + word, mayWait ? job.queued() : job.forPackage());
     }
 
     @Override

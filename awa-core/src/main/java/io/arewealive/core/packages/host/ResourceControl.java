@@ -311,7 +311,7 @@ record ResourceControl(
         }
 
         Execution stop() throws InterruptedException {
-            Execution stopped = shell(stopLine(run), left, false);
+            Execution stopped = shell(stopLine(run), left, ResourceAction.STOP);
             log(stopped.out());
             return stopped.isDone() ? stopped : result(FAILED, "failed" + describeStop(stopped.out()));
         }
@@ -381,7 +381,7 @@ record ResourceControl(
             Execution execution = shell(
                     script.exports(run) + file + resource.prelude() + resource.command(call, ""),
                     call.limit(),
-                    action == ResourceAction.START);
+                    action);
             left = left.minus(execution.took());
             if (action != ResourceAction.MONITOR) {
                 log(execution.out() + "\n" + execution.err());
@@ -393,17 +393,18 @@ record ResourceControl(
          * Runs a command line in a shell. The shell reads the line from standard input. The line is wrapped in braces,
          * so that the shell runs nothing if it receives only part of the line.
          */
-        private Execution shell(String line, Duration limit, boolean stays) throws InterruptedException {
-            var job = new ProgramCall(
-                    stays ? run.marked("/bin/sh") : List.of("/bin/sh"),
-                    Optional.empty(),
-                    Optional.empty(),
-                    run.environment(),
-                    limit,
-                    stays);
+        private Execution shell(String line, Duration limit, ResourceAction action) throws InterruptedException {
+            boolean stays = action == ResourceAction.START;
+            ProgramCall job = new ProgramCall(
+                            stays ? run.marked("/bin/sh") : List.of("/bin/sh"),
+                            Optional.empty(),
+                            Optional.empty(),
+                            run.environment(),
+                            limit,
+                            stays)
+                    .withInput("{ " + line + "; } </dev/null\n");
             return exec.runUnrecorded(
-                    "package " + name(),
-                    job.withInput("{ " + line + "; } </dev/null\n").forPackage());
+                    "package " + name(), action == ResourceAction.STOP ? job.forPackage() : job.queued());
         }
     }
 
