@@ -56,6 +56,7 @@ final class Controllers {
     private final CloseSequence closing;
     private final ControllerContext context;
     private final NodeExec exec;
+    private final LeaseTimes leases;
     private final NodeFailover failover;
     private final CoreMonitoring.Registries monitoring;
     private final ServiceMonitor services;
@@ -89,6 +90,7 @@ final class Controllers {
         this.closing = closing;
         this.context = context;
         this.exec = resources.exec();
+        this.leases = resources.leases();
         this.failover = closing.add(
                 new NodeFailover(threads, context, resources.leases(), resources.startup(), resources.cpuLimit()));
         config.setting("awa.jobs.max-running").map(Integer::valueOf).ifPresent(failover.jobs()::limitRuns);
@@ -168,7 +170,8 @@ final class Controllers {
                     failover.leaderships(),
                     exec,
                     context,
-                    starts.numbers()::contains)));
+                    starts.numbers()::contains,
+                    () -> leases.fenceDelay(context.snapshot().get()))));
         }
         DriverSettings.of(config).stream().filter(hook -> !hook.isUnavailable()).forEach(this::addDriver);
     }

@@ -83,6 +83,7 @@ public final class PackageController implements AutoCloseable {
      *
      * @param marks the working directory of the {@link StopSupervisor}
      * @param isOwnIncarnation tests whether an incarnation was started from this node's data directory
+     * @param fenceDelay returns how long after the expiry of a lost host's lease a fence agent may power the host off
      */
     public PackageController(
             Threads threads,
@@ -91,7 +92,8 @@ public final class PackageController implements AutoCloseable {
             LeadershipController controller,
             NodeExec exec,
             ControllerContext node,
-            LongPredicate isOwnIncarnation) {
+            LongPredicate isOwnIncarnation,
+            Supplier<Duration> fenceDelay) {
         this.threads = threads;
         this.controls = new PackageControls(threads, settings, exec);
         this.keptRuns = marks.resolve("kept");
@@ -110,6 +112,7 @@ public final class PackageController implements AutoCloseable {
                 new PreviousSupervisors(threads, List.of(marks, frozenMarks)),
                 new FinalReports(),
                 settings.fenceFile().map(file -> new FenceDevices(threads, exec, node, file)),
+                fenceDelay,
                 new Watchdog(threads, exec, new WatchdogDevice(settings.watchdog(), settings.watchdogTimeout()), marks),
                 isOwnIncarnation,
                 name -> executor(name).filter(each -> each.machine().hasRun()).isPresent(),

@@ -243,6 +243,11 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     }
 
     @Override
+    public Duration fenceDelay() {
+        return context.fenceDelay().get();
+    }
+
+    @Override
     public Optional<String> defect() {
         return defect;
     }

@@ -285,6 +285,9 @@ public final class PackageProblems {
         if (view.candidates().stream().allMatch(view::isLost)) {
             return "start that node, or another one that can run the package";
         }
+        if (lost.run().guard().byAgent()) {
+            return "wait: another node fences that host, and then takes over";
+        }
         return "wait: another node takes over after awa.lease and "
                 + lost.run()
                         .guard()

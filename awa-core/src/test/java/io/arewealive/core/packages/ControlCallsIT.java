@@ -64,6 +64,7 @@ class ControlCallsIT {
                         null,
                         null,
                         null,
+                        null,
                         null));
     }
 

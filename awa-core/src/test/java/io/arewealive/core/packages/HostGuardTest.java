@@ -12,6 +12,7 @@ import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.PackageChange;
 import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.status.Problem;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,19 @@ class HostGuardTest {
                 cluster.alerts.stream()
                         .map(alert -> alert.event().details().get("fenced"))
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 0", "1000, 1"})
+    void agentSparesAHostThatReturnsWithinTheFenceDelay(int secondsAway, int fences) {
+        begin(SimCluster.Fence.AGENT, 3);
+        cluster.fenceDelay = Duration.ofSeconds(7);
+
+        holder.cut(secondsAway);
+        cluster.run(30);
+
+        assertEquals(fences, cluster.checks.fences.size());
+        assertEquals(PackageState.RUNNING, cluster.shown().state());
     }
 
     @Test

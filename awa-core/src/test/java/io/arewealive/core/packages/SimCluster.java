@@ -30,6 +30,7 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,8 @@ final class SimCluster {
 
     /** Whether the hosts have a watchdog in addition to their fence agents. */
     boolean hasFallback;
+    /** The wait between the expiry of a lease and the call of a fence agent. Zero stands for an explicit lease. */
+    Duration fenceDelay = Duration.ZERO;
 
     private final RecordCache records = new RecordCache();
     private final Map<Long, Long> leaseEnds = new TreeMap<>();

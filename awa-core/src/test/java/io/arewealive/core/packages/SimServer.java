@@ -411,6 +411,11 @@ class SimServer implements LocalNode {
     }
 
     @Override
+    public Duration fenceDelay() {
+        return cluster.fenceDelay;
+    }
+
+    @Override
     public Optional<String> defect() {
         return Optional.empty();
     }

@@ -53,6 +53,9 @@ class SharedDiskIT {
             "exportfs",
             "nfsnotify");
 
+    /** The comparison with Pacemaker measures a fence without the default delay. */
+    private static final String LEASE = Boolean.getBoolean("test.pacemaker") ? "awa.lease=2s" : "";
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path home;
 
@@ -220,7 +223,8 @@ class SharedDiskIT {
                 awa.packages.networks=10.77.0.0/24
                 awa.packages.fence=%3$s/fence.conf
                 awa.packages.watchdog=%3$s/watchdog-%1$d
-                """.formatted(host, Namespaces.address(host), home));
+                %4$s
+                """.formatted(host, Namespaces.address(host), home, LEASE));
     }
 
     private void writeFenceFile(IntFunction<String> agent) throws IOException {

@@ -5,6 +5,7 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.ClusterSettings;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -23,6 +24,9 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
 
     static final String KEY = "awa.lease";
     static final String PROFILE_KEY = "awa.profile";
+
+    /** How long a host may be silent before a fence agent powers it off, unless the lease is set explicitly. */
+    private static final Duration SILENCE_BEFORE_FENCING = Duration.ofSeconds(10);
 
     private final AwaConfig own;
     private final LeaseTiming ownTiming;
@@ -46,6 +50,22 @@ public final class LeaseTimes implements Function<NodeSnapshot, LeaseTiming> {
         }
         LeaseTiming configured = usesOwnLease(snapshot) ? ownTiming : timing;
         return snapshot.longLease().map(configured::lengthenedTo).orElse(configured);
+    }
+
+    /**
+     * Returns how long after the expiry of a lost host's lease a fence agent may power the host off. The default lease
+     * alone is so short that a brief network interruption would be enough.
+     */
+    public Duration fenceDelay(NodeSnapshot snapshot) {
+        return fenceDelay(snapshot.settings(), apply(snapshot).configured());
+    }
+
+    /** A lease in this node's own configuration counts as explicit only if it is the lease in effect. */
+    Duration fenceDelay(Map<String, String> cluster, Duration lease) {
+        boolean isExplicit = cluster.containsKey(KEY)
+                || (own.clusterSeed().containsKey(KEY) && ownTiming.lease().equals(lease));
+        Duration missing = SILENCE_BEFORE_FENCING.minus(lease);
+        return isExplicit || missing.isNegative() ? Duration.ZERO : missing;
     }
 
     /**

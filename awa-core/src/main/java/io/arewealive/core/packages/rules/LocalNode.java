@@ -50,6 +50,9 @@ public interface LocalNode {
     /** Returns how long the fence agent of a node may take. */
     Duration agentLimit(String node);
 
+    /** Returns how long after the expiry of a lost host's lease a fence agent may power the host off. */
+    Duration fenceDelay();
+
     /** Returns why the control script on this node cannot be used; empty if it is usable or the node has none. */
     Optional<String> defect();
 

@@ -272,13 +272,15 @@ final class TakeoverRules {
     }
 
     /**
-     * Returns how long to wait before fencing. A fence agent powers off a lost host immediately, without waiting for
-     * the stop. If only the server process has exited, fencing waits briefly, because a stop report is likely to arrive
-     * and make fencing unnecessary.
+     * Returns how long to wait before fencing. A fence agent powers off a lost host without waiting for the stop,
+     * once a short network interruption is ruled out. If only the server process has exited, fencing always waits
+     * briefly, because a stop report is likely to arrive and make fencing unnecessary.
      */
     private static Duration fenceDelay(PackageStep step, Presence presence, Duration delay) {
         if (step.usesAgent(presence) && step.view().isLost(presence.node())) {
-            return step.view().hasServerEnded(presence.node()) ? GRACE : Duration.ZERO;
+            return step.view().hasServerEnded(presence.node())
+                    ? GRACE
+                    : step.local().fenceDelay();
         }
         return Collections.max(List.of(delay, step.placement().longestStopDelay(presence.node())));
     }

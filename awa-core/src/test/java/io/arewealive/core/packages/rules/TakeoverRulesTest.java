@@ -67,6 +67,10 @@ class TakeoverRulesTest {
         STARTED     | failed-fence                | fence 5
         STARTED     | agent                       | fence 0
         STARTED     | agent left                  | fence 10
+        STARTED     | agent default-lease         | fence 8
+        STARTED     | agent left default-lease    | fence 10
+        STARTED     | fence default-lease         | fence 0
+        STARTED     | default-lease               | PRESUMED 0
         STARTED     | fence left                  | fence 0
         STARTED     | watchdog                    | PRESUMED 30
         STARTED     | watchdog rewritten          | PRESUMED 50
@@ -249,6 +253,11 @@ class TakeoverRulesTest {
         @Override
         public Duration agentLimit(String node) {
             return Duration.ofSeconds(20);
+        }
+
+        @Override
+        public Duration fenceDelay() {
+            return Duration.ofSeconds(has("default-lease") ? 8 : 0);
         }
 
         @Override
