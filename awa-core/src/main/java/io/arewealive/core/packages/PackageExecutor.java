@@ -233,6 +233,15 @@ final class PackageExecutor implements LocalNode, AutoCloseable {
     }
 
     @Override
+    public boolean usesBlockStorage() {
+        // A run keeps the resources with which it started, even if the file has changed since.
+        return run().map(PackageRun::control)
+                .or(() -> control)
+                .filter(PackageControl::usesBlockStorage)
+                .isPresent();
+    }
+
+    @Override
     public HostGuard guard(PackageDefinition definition) {
         return context.guard(definition);
     }

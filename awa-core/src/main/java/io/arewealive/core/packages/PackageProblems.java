@@ -57,7 +57,8 @@ public final class PackageProblems {
                                             unusableElsewhere(view),
                                             HostProblems.of(view),
                                             OperationProblems.of(view, wording),
-                                            StandbyProblems.of(view))
+                                            StandbyProblems.of(view),
+                                            StorageProblems.of(view))
                                     .flatMap(all -> all));
                 })
                 .toList();

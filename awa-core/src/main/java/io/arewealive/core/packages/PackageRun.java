@@ -1,6 +1,7 @@
 package io.arewealive.core.packages;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.packages.agents.Resource;
 import io.arewealive.core.packages.host.HeldAddresses;
 import io.arewealive.core.packages.host.KeptRun;
 import io.arewealive.core.packages.host.PackageControl;
@@ -51,7 +52,6 @@ final class PackageRun {
     private final PackageToken token;
     private final String failureSecret;
     private final KeptRun kept;
-    private final Optional<String> killLine;
     private volatile PackageControl control;
     private volatile StopSupervisor.Order order = StopSupervisor.Order.NONE;
     private volatile boolean isStopping;
@@ -87,7 +87,6 @@ final class PackageRun {
         this.definition = candidacy.definition();
         this.control = control;
         this.start = start;
-        this.killLine = start.run().reliesOnTimeout() ? control.killLine() : Optional.empty();
         this.failureSecret = failureSecret;
         StopSupervisor supervisor = supervisors.last();
         this.token = PackageToken.of(
@@ -128,6 +127,7 @@ final class PackageRun {
             if (!found.equals(CallResult.OK)) {
                 return found;
             }
+            registerKill(supervisor); // the query has inspected the mount units, and may have ruled out block storage
         }
         Optional<String> refusal = prepared.assign(start.isPreviousSilent());
         if (refusal.isPresent()) {
@@ -255,7 +255,7 @@ final class PackageRun {
 
     /** Executes {@link PackageDecision.KillUnitsAt}. */
     synchronized void killUnitsAt(OptionalLong nanos) throws IOException {
-        if (registry.isPresent() && killLine.isPresent()) {
+        if (registry.isPresent() && killsUnits()) {
             registry.get().setKillDeadline(token.number(), () -> timeUntil(nanos));
         }
     }
@@ -330,10 +330,20 @@ final class PackageRun {
             registry = Optional.of(supervisor);
             supervisor.register(token.number(), definition.stop(), failureSecret, control.stopLine(token));
             supervisor.setOrder(token.number(), order);
-            if (killLine.isPresent()) {
-                supervisor.registerKill(token.number(), killLine.get());
-            }
+            registerKill(supervisor);
         }
+    }
+
+    private synchronized void registerKill(StopSupervisor supervisor) throws IOException {
+        if (killsUnits()) {
+            supervisor.registerKill(token.number(), control.killLine().orElseThrow());
+        }
+    }
+
+    /** Returns true if this run has units, and another node would assume after a timeout that they have stopped. */
+    private boolean killsUnits() {
+        return start.run().withUnfencedStorage(control.usesBlockStorage()).reliesOnTimeout()
+                && control.resources().stream().anyMatch(Resource::isUnit);
     }
 
     /** Applies a changed control script or stop order to this run. Does not wait for the stop supervisor. */
@@ -377,6 +387,10 @@ final class PackageRun {
 
     PackageDefinition definition() {
         return definition;
+    }
+
+    PackageControl control() {
+        return control;
     }
 
     PackageToken token() {

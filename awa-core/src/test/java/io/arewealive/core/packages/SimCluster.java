@@ -86,6 +86,8 @@ final class SimCluster {
 
     /** Whether the hosts have a watchdog in addition to their fence agents. */
     boolean hasFallback;
+
+    boolean usesBlockStorage;
     /** The wait between the expiry of a lease and the call of a fence agent. Zero stands for an explicit lease. */
     Duration fenceDelay = Duration.ZERO;
 

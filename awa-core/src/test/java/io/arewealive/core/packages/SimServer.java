@@ -401,6 +401,11 @@ class SimServer implements LocalNode {
     }
 
     @Override
+    public boolean usesBlockStorage() {
+        return cluster.usesBlockStorage;
+    }
+
+    @Override
     public HostGuard guard(PackageDefinition of) {
         return HostGuard.of(of, cluster.fence == SimCluster.Fence.AGENT, SimWatchdog.DEVICE.resetTime());
     }

@@ -54,6 +54,7 @@ class RecordComponentsTest {
         packages.records.Presence,            afterFailedFence,   failedFences problem defect
         packages.records.Presence,            detached,           host defect
         packages.records.Presence$Run,        with,               slowStop
+        packages.records.Presence$Run,        withUnfencedStorage, hasUnfencedStorage
         packages.records.Presence$Run,        unsupervised,       stoppedDigest failureDigest slowStop
         packages.records.Presence$Run,        kept,               isFrozen stoppedDigest failureDigest
         packages.records.Presence$Run,        over,               guard stoppedDigest failureDigest slowStop

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A package with one systemd unit on a real server, with a script in place of {@code systemctl}. */
 @EnabledOnOs(OS.LINUX)
@@ -70,6 +72,21 @@ class UnitPackagesIT {
         assertFalse(Files.exists(home.resolve("active")));
         server.startBy(withStub).awaitServing();
         awaitRunning();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/dev/sdb1, ext4, true", "nas.test:/db, nfs, false"})
+    void initAndStatusAnnounceThatAnUnfencedDiskDoesNotFailOver(String source, String type, boolean isAnnounced)
+            throws Exception {
+        String notice = "no automatic failover after a host loss";
+
+        LaunchedServer.Result created = init("srv.mount", "[Mount]\nWhat=" + source + "\nType = " + type + "\n");
+
+        assertEquals(0, created.code(), created::toString);
+        assertEquals(isAnnounced, created.err().contains(notice), created::toString);
+        awaitRunning();
+        String status = server.status().toString();
+        assertEquals(isAnnounced, status.contains(notice), status);
     }
 
     private LaunchedServer.Result init(String unit, String definition) throws IOException {

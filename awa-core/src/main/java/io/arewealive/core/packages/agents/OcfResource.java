@@ -130,10 +130,15 @@ record OcfResource(String label, AgentLine line, Path program, String instance, 
                 warnings.add(
                         "it requires Pacemaker's tools, so it does not work here; use another agent or a systemd unit");
             }
-            return new Inspection(found.limits(), found.errors(), warnings);
+            return new Inspection(found.limits(), found.errors(), warnings, Map.of(), mayUseBlockStorage());
         } finally {
             Files.deleteIfExists(file);
         }
+    }
+
+    @Override
+    public boolean mayUseBlockStorage() {
+        return BlockStorage.isUsedByAgent(String.valueOf(program.getFileName()), line.parameters());
     }
 
     @Override

@@ -36,14 +36,16 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      *
      * @param limits the recommended timeout for each action
      * @param errors why the resource is invalid, each with a remedy
+     * @param usesBlockStorage true if the resource uses a disk that two hosts must never use at once
      */
     record Inspection(
             Map<ResourceAction, Duration> limits,
             List<String> errors,
             List<String> warnings,
-            Map<ResourceAction, String> warningsWithoutLimit) {
+            Map<ResourceAction, String> warningsWithoutLimit,
+            boolean usesBlockStorage) {
         public Inspection(Map<ResourceAction, Duration> limits, List<String> errors, List<String> warnings) {
-            this(limits, errors, warnings, Map.of());
+            this(limits, errors, warnings, Map.of(), false);
         }
     }
 
@@ -79,6 +81,12 @@ public sealed interface Resource permits OcfResource, SystemdUnit {
      * @throws IOException if the agent is missing or does not provide its metadata
      */
     Inspection inspect(NodeExec exec, List<Resource> all) throws IOException, InterruptedException;
+
+    /**
+     * Returns true if the resource's line does not rule out block storage. For a mount unit, only {@link #inspect} can
+     * rule it out.
+     */
+    boolean mayUseBlockStorage();
 
     /**
      * Returns a shell command that kills the processes of a systemd unit; empty for other resources. The command

@@ -121,10 +121,12 @@ public final class Resources {
         Map<ResourceAction, Duration> limits = new EnumMap<>(ResourceAction.class);
         List<String> errors = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
+        boolean usesBlockStorage = false;
         for (Resource resource : resources) {
             String prefix = resource.label() + ": ";
             try {
                 Resource.Inspection found = resource.inspect(exec, resources);
+                usesBlockStorage |= found.usesBlockStorage();
                 new TreeMap<>(found.limits()).forEach((action, advice) -> {
                     Duration least = advice.dividedBy(ADVICE_MARGIN);
                     long own = resource.limits().getOrDefault(action, least).toSeconds();
@@ -151,7 +153,7 @@ public final class Resources {
                 warnings.add(tooShort(action.variable() + "=" + chosen, action, seconds));
             }
         });
-        return new Resource.Inspection(limits, errors, warnings);
+        return new Resource.Inspection(limits, errors, warnings, Map.of(), usesBlockStorage);
     }
 
     private static String tooShort(String setting, ResourceAction action, long seconds) {

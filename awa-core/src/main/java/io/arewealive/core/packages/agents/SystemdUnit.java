@@ -52,6 +52,11 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
     }
 
     @Override
+    public boolean mayUseBlockStorage() {
+        return BlockStorage.isUsedByUnit(unit, List.of());
+    }
+
+    @Override
     public Optional<String> killCommand() {
         return Optional.of(SystemdScript.words("kill", unit));
     }
@@ -87,7 +92,8 @@ record SystemdUnit(String label, String unit, Map<ResourceAction, Duration> limi
                         ? ContainerUnits.errors(lines)
                         : List.of("systemd cannot load it; see why with: systemctl status " + unit),
                 warnings(lines, all),
-                longLimits(lines));
+                longLimits(lines),
+                BlockStorage.isUsedByUnit(unit, lines));
     }
 
     /**

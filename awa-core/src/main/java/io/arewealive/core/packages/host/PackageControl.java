@@ -96,6 +96,11 @@ public interface PackageControl {
      */
     default void log(String output) {}
 
+    /** Returns true if a resource uses block storage, or may use it and has not been inspected yet. Does not block. */
+    default boolean usesBlockStorage() {
+        return false;
+    }
+
     /** Returns the resources in start order; empty if the package has commands instead. */
     default List<Resource> resources() {
         return List.of();

@@ -6,13 +6,11 @@ import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.base.values.OperatingSystem;
 import io.arewealive.core.packages.agents.Resource;
-import io.arewealive.core.packages.agents.ResourceAction;
 import io.arewealive.core.packages.records.PackageDefinition;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.settings.PackageSettings;
 import io.arewealive.show.FailureText;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +31,7 @@ public final class PackageControls {
 
     private final AddressRights rights;
     private final Map<String, List<String>> logged = new HashMap<>();
-    private final Map<Resource, Map<ResourceAction, Duration>> advisedLimits =
+    private final Map<Resource, Resource.Inspection> inspections =
             Collections.synchronizedMap(new BoundedMap<>(MAX_RESOURCES));
 
     public PackageControls(Threads threads, PackageSettings settings, NodeExec exec) {
@@ -92,7 +90,7 @@ public final class PackageControls {
             return new Found(Optional.empty(), isExpected ? refusal : defect, Optional.empty());
         }
         PackageControl control = script.<PackageControl>map(each ->
-                        each.resources().isEmpty() ? each : new ResourceControl(each, definition, advisedLimits))
+                        each.resources().isEmpty() ? each : new ResourceControl(each, definition, inspections))
                 .orElseGet(() -> new AddressOnlyControl(name));
         boolean isFenceCalled = settings.fenceFile().isEmpty() && !definition.watchdog();
         return new Found(

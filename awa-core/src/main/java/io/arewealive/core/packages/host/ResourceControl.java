@@ -27,11 +27,10 @@ import java.util.stream.Collectors;
  * Controls the resources of a package file.
  *
  * @param script the package file, which may also have a fence command
- * @param advised a thread-safe cache of the timeouts that the agents recommend. The probe that precedes each start
- *     fills it
+ * @param inspected a thread-safe cache of the inspections, which include the timeouts that the agents recommend. The
+ *     probe that precedes each start fills it
  */
-record ResourceControl(
-        ControlScript script, PackageDefinition definition, Map<Resource, Map<ResourceAction, Duration>> advised)
+record ResourceControl(ControlScript script, PackageDefinition definition, Map<Resource, Resource.Inspection> inspected)
         implements PackageControl {
     private static final AsyncLogger LOG = AsyncLogger.of(ResourceControl.class);
     private static final long FAILED = 4;
@@ -65,6 +64,14 @@ record ResourceControl(
     @Override
     public List<Resource> resources() {
         return script.resources();
+    }
+
+    @Override
+    public boolean usesBlockStorage() {
+        return resources().stream()
+                .anyMatch(each -> inspection(each)
+                        .map(Resource.Inspection::usesBlockStorage)
+                        .orElseGet(each::mayUseBlockStorage));
     }
 
     @Override
@@ -108,9 +115,13 @@ record ResourceControl(
     private Duration limit(Resource resource, ResourceAction action, Duration left) {
         Duration usual = hasLimitInFile(action)
                 ? left
-                : advised.getOrDefault(resource, Map.of()).getOrDefault(action, left);
+                : inspection(resource).map(found -> found.limits().get(action)).orElse(left);
         Duration own = resource.limits().getOrDefault(action, usual);
         return Duration.ofMillis(Math.max(1, Math.min(own.toMillis(), left.toMillis())));
+    }
+
+    private Optional<Resource.Inspection> inspection(Resource resource) {
+        return Optional.ofNullable(inspected.get(resource));
     }
 
     private boolean hasLimitInFile(ResourceAction action) {
@@ -347,7 +358,9 @@ record ResourceControl(
             Optional<ResourceState> unusable = Optional.empty();
             Optional<ResourceState> unclear = Optional.empty();
             for (Resource resource : resources()) {
-                learnLimits(resource);
+                inspect(resource);
+            }
+            for (Resource resource : resources()) {
                 ResourceState state = stateOf(resource, call(resource, ResourceAction.MONITOR, Duration.ZERO));
                 if (runs(state)) {
                     return new ResourceState.Running("its status command reports that " + resource.label() + " runs");
@@ -360,10 +373,11 @@ record ResourceControl(
             return unclear.orElse(unusable.orElse(new ResourceState.Stopped("all its resources are stopped")));
         }
 
-        private void learnLimits(Resource resource) throws InterruptedException {
+        /** Inspects a resource once. A mount unit is inspected at each probe, because its unit file can change. */
+        private void inspect(Resource resource) throws InterruptedException {
             try {
-                if (!advised.containsKey(resource)) {
-                    advised.put(resource, resource.inspect(exec, resources()).limits());
+                if (!inspected.containsKey(resource) || (resource.isUnit() && resource.mayUseBlockStorage())) {
+                    inspected.put(resource, resource.inspect(exec, resources()));
                 }
             } catch (IOException e) {
                 // The package's timeouts apply instead. If the agent is missing, the probe reports that.

@@ -97,6 +97,8 @@ public record Presence(
      * @param stoppedDigest the digest of the secret by which the stop supervisor proves the stop; may be empty
      * @param failureDigest the digest of the secret by which the stop supervisor reports a failed stop; may be empty
      * @param slowStop present once the stop may take longer than its timeout
+     * @param hasUnfencedStorage true if the package uses block storage, and has neither a fence nor a watchdog. The
+     *     stop of such a run is never presumed
      */
     public record Run(
             long token,
@@ -105,7 +107,8 @@ public record Presence(
             HostGuard guard,
             String stoppedDigest,
             String failureDigest,
-            Optional<SlowStop> slowStop) {
+            Optional<SlowStop> slowStop,
+            boolean hasUnfencedStorage) {
         public static final Run NONE = new Run(0, false, false, HostGuard.NONE, "", "");
 
         public Run(
@@ -115,19 +118,33 @@ public record Presence(
                 HostGuard guard,
                 String stoppedDigest,
                 String failureDigest) {
-            this(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, Optional.empty());
+            this(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, Optional.empty(), false);
         }
 
         public Run with(SlowStop stop) {
-            return new Run(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, Optional.of(stop));
+            return new Run(
+                    token,
+                    isFrozen,
+                    hasFence,
+                    guard,
+                    stoppedDigest,
+                    failureDigest,
+                    Optional.of(stop),
+                    hasUnfencedStorage);
+        }
+
+        /** Returns a copy that has unfenced storage if the package uses block storage and nothing guards this run. */
+        public Run withUnfencedStorage(boolean usesBlockStorage) {
+            boolean isUnfenced = usesBlockStorage && !hasFence && !guard.byWatchdog();
+            return new Run(token, isFrozen, hasFence, guard, stoppedDigest, failureDigest, slowStop, isUnfenced);
         }
 
         /**
-         * Returns true if nothing on the host terminates the run within a known time. A watchdog bounds even a slow
-         * stop.
+         * Returns true if other nodes must not conclude from the elapsed time that the run is over. A watchdog bounds
+         * even a slow stop.
          */
         boolean isUnbounded() {
-            return isFrozen || (slowStop.isPresent() && !guard.byWatchdog());
+            return isFrozen || hasUnfencedStorage || (slowStop.isPresent() && !guard.byWatchdog());
         }
 
         /**
@@ -135,17 +152,17 @@ public record Presence(
          * the stop.
          */
         public boolean reliesOnTimeout() {
-            return !isFrozen && !hasFence && !guard.byWatchdog();
+            return !isFrozen && !hasUnfencedStorage && !hasFence && !guard.byWatchdog();
         }
 
         /** Returns a copy without the digests, so that no report of a stop supervisor applies to it. */
         public Run unsupervised() {
-            return new Run(token, isFrozen, hasFence, guard, "", "");
+            return new Run(token, isFrozen, hasFence, guard, "", "", Optional.empty(), hasUnfencedStorage);
         }
 
         /** Returns a copy for a run that continues without its server. */
         public Run kept() {
-            return new Run(token, true, hasFence, guard, "", "", slowStop);
+            return new Run(token, true, hasFence, guard, "", "", slowStop, hasUnfencedStorage);
         }
 
         /**
@@ -153,7 +170,7 @@ public record Presence(
          * covers only this run. It does not cover a running package that a later probe finds on the node.
          */
         public Run over() {
-            return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "");
+            return new Run(token, isFrozen, hasFence, HostGuard.NONE, "", "", Optional.empty(), hasUnfencedStorage);
         }
     }
 
@@ -183,8 +200,8 @@ public record Presence(
     }
 
     /**
-     * Returns true if the package is expected to keep running when its node is lost, so that a timeout does not prove a
-     * stop.
+     * Returns true if a timeout does not prove a stop when the node is lost, because the package is expected to keep
+     * running or has unfenced storage.
      */
     public boolean outlastsNode() {
         return isStray()

@@ -33,12 +33,13 @@ public final class PresenceRecords {
                     .put("state", presence.state())
                     .put("round", presence.round())
                     .put("token", presence.run().token())
-                    // Set "frozen" also for a slow stop without a watchdog. Older AWA versions do not know slow stops,
-                    // but they never presume that a frozen run has stopped. The flag therefore makes them wait.
+                    // Set "frozen" also for unfenced storage, and for a slow stop without a watchdog. Older AWA
+                    // versions may not know these cases, but they never presume that a frozen run has stopped.
                     .putIfSet("frozen", presence.run().isUnbounded())
                     .putIfSet(
-                            "onlySlow",
+                            presence.run().hasUnfencedStorage() ? "onlyStorage" : "onlySlow",
                             presence.run().isUnbounded() && !presence.run().isFrozen())
+                    .putIfSet("unfencedStorage", presence.run().hasUnfencedStorage())
                     .put("slowUnit", presence.run().slowStop().map(SlowStop::unit))
                     .putTime("slowSince", presence.run().slowStop().map(SlowStop::since))
                     .putIfSet("fence", presence.run().hasFence())
@@ -64,13 +65,16 @@ public final class PresenceRecords {
                     fields.number("round"),
                     new Presence.Run(
                             fields.number("token"),
-                            fields.flag("frozen", false) && !fields.flag("onlySlow", false),
+                            fields.flag("frozen", false)
+                                    && !fields.flag("onlySlow", false)
+                                    && !fields.flag("onlyStorage", false),
                             fields.flag("fence", false),
                             new HostGuard(
                                     fields.flag("fenceAgent", false), fields.duration("resetTime", Duration.ZERO)),
                             fields.text("stoppedDigest", ""),
                             fields.text("failureDigest", ""),
-                            fields.findText("slowUnit").map(unit -> new SlowStop(unit, fields.time("slowSince")))),
+                            fields.findText("slowUnit").map(unit -> new SlowStop(unit, fields.time("slowSince"))),
+                            fields.flag("unfencedStorage", false)),
                     fields.integer("failedFences"),
                     fields.findText("problem"),
                     fields.findText("defect")));

@@ -44,6 +44,9 @@ public interface LocalNode {
     /** Returns whether the control on this node has a fence command. Every script counts as having one. */
     boolean hasFence();
 
+    /** Returns whether the package's resources on this node use block storage. */
+    boolean usesBlockStorage();
+
     /** Returns the guard that a run with this definition would have on this node. */
     HostGuard guard(PackageDefinition definition);
 

@@ -210,13 +210,14 @@ final class RunRules {
 
     private Presence.Run describe(PackageStep step, long token, String failureDigest) {
         HostGuard guard = step.local().guard(definition);
-        return new Presence.Run(
+        var described = new Presence.Run(
                 token,
                 definition.freezes(),
                 step.local().hasFence() || guard.byAgent(),
                 guard,
                 step.local().stoppedDigest(),
                 failureDigest);
+        return described.withUnfencedStorage(step.local().usesBlockStorage());
     }
 
     private void start(PackageStep step, Lease lease) {

@@ -35,6 +35,9 @@ final class TakeoverRules {
      */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
+    private static final String UNFENCED_STORAGE =
+            "it uses block storage without fencing, and its node has not confirmed the stop";
+
     /** The circumstances of a wait for a node. The wait restarts when any component changes. */
     private record Situation(long revision, long token, boolean hasLease, boolean isLost) {
         Situation at(long other) {
@@ -216,6 +219,10 @@ final class TakeoverRules {
      */
     private Optional<Proposal> takeOver(PackageStep step, Presence presence, Duration delay) {
         HostGuard guard = presence.run().guard();
+        // Consult this node's package file, too, because the lost node's record may not mention the storage.
+        if (step.local().usesBlockStorage() && !guard.byWatchdog() && !hasFence(step, presence)) {
+            return block(step, presence, delay, UNFENCED_STORAGE);
+        }
         if (guard.byWatchdog() || (!presence.outlastsNode() && !hasFence(step, presence))) {
             Wait wait = waits.get(presence.node());
             if (step.isHolder()

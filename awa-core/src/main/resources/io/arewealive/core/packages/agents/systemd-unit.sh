@@ -5,7 +5,8 @@
 #   probe         reports the state
 #   monitor       the same during a run, with the restarts by systemd, which are counted in the file $AWA_RESOURCE_FILE
 #   stopping      prints the unit for which a stop is waiting, and fails if there is none
-#   inspect       prints properties of the unit, the stop limits of the services that stop with it, what else starts it, and their commands
+#   inspect       prints properties of the unit, the stop limits of the services that stop with it, what else starts it, what it mounts, and
+#                 the commands of the unit and these services
 # Indentation and lines with only a comment are removed before it runs.
 action=$1 unit=$2 restarts=0
 
@@ -303,6 +304,10 @@ inspect() {
   for trigger in $(triggers); do
     for target in $(boot_targets "$trigger"); do printf 'Trigger=%s %s\n' "$trigger" "$target"; done
   done
+  # Read the unit file, because the properties of an active bind mount describe the underlying disk.
+  case $unit in
+    *.mount | *.automount) systemctl cat -- "${unit%.*}.mount" | sed -En 's/^[[:space:]]*(What|Type|Options)[[:space:]]*=/Mount\1=/p' ;;
+  esac
   # shellcheck disable=SC2086 # one argument for each service
   systemctl show -p Id,ExecStart,ExecStopPost -- "$unit" $parts
   exit 0

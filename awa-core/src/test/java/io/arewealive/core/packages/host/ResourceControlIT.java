@@ -328,7 +328,8 @@ class ResourceControlIT {
     void only_a_unit_without_an_explicit_limit_gets_the_extension(
             String parameter, String variable, int seconds, boolean isStopped) throws Exception {
         use("resource_1 = systemd:web " + parameter + "\n" + variable);
-        control.advised().put(control.resources().get(0), Map.of(ResourceAction.STOP, Duration.ofSeconds(1)));
+        var advice = new Resource.Inspection(Map.of(ResourceAction.STOP, Duration.ofSeconds(1)), List.of(), List.of());
+        control.inspected().put(control.resources().get(0), advice);
         Path systemctl = Files.writeString(home.resolve("systemctl"), """
                 #!/bin/sh
                 case $* in

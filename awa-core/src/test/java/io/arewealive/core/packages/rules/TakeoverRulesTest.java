@@ -74,6 +74,14 @@ class TakeoverRulesTest {
         STARTED     | fence left                  | fence 0
         STARTED     | watchdog                    | PRESUMED 30
         STARTED     | watchdog rewritten          | PRESUMED 50
+        STARTED     | disk                        | blocked 0
+        STARTED     | local-disk                  | blocked 0
+        STARTED     | disk local-disk online      | blocked 10
+        STARTED     | disk local-disk proof       | STOPPED 0
+        STARTED     | disk replaced probed        | blocked 0
+        STARTED     | disk local-disk fence       | fence 0
+        STARTED     | disk local-disk agent fence | fence 0
+        STARTED     | disk local-disk watchdog    | PRESUMED 30
         STARTED     | online                      | PRESUMED 10
         STARTED     | online addresses            | PRESUMED 0
         STARTED     | online addresses agent      | fence 10
@@ -147,7 +155,7 @@ class TakeoverRulesTest {
                 new Presence.Host(other, "db-2", has("moved") ? "former.test" : "localhost", has("unwritten") ? 0 : 1),
                 state,
                 step(0).view().round(),
-                run,
+                run.withUnfencedStorage(has("disk")),
                 has("failed-fence") ? 1 : 0,
                 Optional.of("alerted").filter(this::has));
         store(presence);
@@ -243,6 +251,11 @@ class TakeoverRulesTest {
         @Override
         public boolean hasFence() {
             return has("local-fence");
+        }
+
+        @Override
+        public boolean usesBlockStorage() {
+            return has("local-disk");
         }
 
         @Override

@@ -2,6 +2,10 @@ package io.arewealive.standalone.command.failover;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
+import io.arewealive.core.packages.StorageProblems;
+import io.arewealive.core.packages.agents.FenceFile;
+import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.packages.records.PackageVariables;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.Node;
 import io.arewealive.standalone.cli.Shell;
@@ -34,6 +38,16 @@ final class PackageInitCommand extends WriteCommand {
         String name = Node.requireName(variables.name());
         Map<String, String> values = variables.values();
         variables.warnings().forEach(warning -> shell().say("warning: " + warning));
+        if (variables.usesBlockStorage() && !isFenced(server, PackageVariables.definitionOf(values))) {
+            shell().say("warning: package " + name + ": " + StorageProblems.MESSAGE + "; " + StorageProblems.REMEDY);
+        }
         return KnownPackages.define(shell(), server, id, name, values, timeout);
+    }
+
+    private static boolean isFenced(Server server, PackageDefinition definition) {
+        return definition.fences()
+                || definition.watchdog()
+                || server.settings().effective().stream()
+                        .anyMatch(setting -> setting.key().equals(FenceFile.SETTING));
     }
 }

@@ -46,6 +46,7 @@ public final class ScriptVariables {
     private final Map<String, String> settings;
 
     private final List<String> warnings = new ArrayList<>();
+    private boolean usesBlockStorage;
 
     public ScriptVariables(Path script) {
         Optional<ControlFile> file =
@@ -106,6 +107,7 @@ public final class ScriptVariables {
                 throw new CommandFailed(
                         Exit.FAILED, script + ", " + found.errors().get(0));
             }
+            usesBlockStorage = found.usesBlockStorage();
             found.warnings().forEach(each -> warnings.add(script + ", " + each));
             warnings.addAll(ControlDirectory.sharedUnits(script.resolveSibling("."), name()));
             settings.keySet().removeIf(Resources::isKey);
@@ -133,6 +135,10 @@ public final class ScriptVariables {
     /** Returns the name of the package. */
     String name() {
         return ControlFile.packageName(script);
+    }
+
+    boolean usesBlockStorage() {
+        return usesBlockStorage;
     }
 
     /**
