@@ -36,12 +36,12 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
-    <jgroups.version>5.5.7.Final</jgroups.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
     <persistence-api.version>3.1.0</persistence-api.version>
-    <eclipselink.version>4.0.9</eclipselink.version>
+    <eclipselink.version>4.0.10</eclipselink.version>
     <hsqldb.version>2.7.4</hsqldb.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <snmp4j.version>3.13.1</snmp4j.version>
+    <snmp4j.version>3.13.2</snmp4j.version>
     <httpcore.version>5.4.4</httpcore.version>
     <commons-configuration.version>2.15.1</commons-configuration.version>
     <picocli.version>4.7.7</picocli.version>

@@ -13,7 +13,7 @@ public final class JGroupsVersions {
     private static final short MAJOR = 5;
     private static final short OLDEST_MINOR = 4;
     private static final short NEWEST_MINOR = 5;
-    private static final String TESTED = "5.4.10 to 5.5.7";
+    private static final String TESTED = "5.4.10 to 5.5.9";
     private static final Method FIRST = firstGetter();
 
     private JGroupsVersions() {}
