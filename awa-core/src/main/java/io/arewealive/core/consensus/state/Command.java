@@ -66,6 +66,11 @@ public interface Command {
         return !renewedLeases().isEmpty();
     }
 
+    /** Returns whether this command, sent by the given author, only renews leases of AWA's own components. */
+    default boolean isOwnRenewal(String author) {
+        return KvKeys.isOwnAuthor(author) && isRenewal();
+    }
+
     /**
      * Returns the nodes whose status this command may change, not counting their rows in the node table. Returns an
      * empty {@code Optional} if the command may change the status of any node.

@@ -234,7 +234,7 @@ public final class CommandSubmissions implements MachinePart {
     }
 
     private static boolean isOwnRenewal(Envelope envelope) {
-        return KvKeys.isOwnAuthor(envelope.author()) && envelope.command().isRenewal();
+        return envelope.command().isOwnRenewal(envelope.author());
     }
 
     /**

@@ -92,7 +92,7 @@ public final class LeaseKeepAlives implements MachinePart {
 
     /** Returns true if a command is a lease renewal from AWA's own leader election on this node. */
     public boolean handles(Input.Submit request) {
-        return KvKeys.isOwnAuthor(request.author()) && request.command().isRenewal();
+        return request.command().isOwnRenewal(request.author());
     }
 
     /** Renews leases for a caller on this node, with or without the log. */
