@@ -1,10 +1,10 @@
 package io.arewealive.core.settings.sources;
 
+import io.arewealive.show.Masking;
 import java.util.regex.Pattern;
 import java.util.regex.Matcher;
 import io.arewealive.core.settings.types.ListText;
 import io.arewealive.core.settings.types.ConfigProblems;
-import io.arewealive.core.settings.types.Masking;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,7 @@
-package io.arewealive.core.settings;
+package io.arewealive.show;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.arewealive.core.settings.types.Masking;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,4 +1,4 @@
-package io.arewealive.core.settings.types;
+package io.arewealive.show;
 
 import java.util.Comparator;
 import java.util.List;
