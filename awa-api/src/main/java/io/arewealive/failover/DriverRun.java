@@ -3,6 +3,7 @@ package io.arewealive.failover;
 import io.arewealive.failover.DriverStatus.DriverState;
 import io.arewealive.part.Internal;
 import io.arewealive.show.FailureText;
+import io.arewealive.show.Masking;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Starts a driver while its node is the leader, stops it otherwise, and retries calls that fail.
@@ -39,6 +41,7 @@ public final class DriverRun implements AutoCloseable {
     private final ThreadFactory threads;
     private final Supplier<Instant> wall;
     private final Predicate<Duration> resign;
+    private final UnaryOperator<String> masking;
     private final Thread controlThread;
     private final HookRules rules = new HookRules();
     private Optional<Takeover> takeover = Optional.empty();
@@ -48,6 +51,18 @@ public final class DriverRun implements AutoCloseable {
     private volatile Optional<FailedStart> failedStart = Optional.empty();
 
     private record FailedStart(String problem, long nanos) {}
+
+    /** Creates a run that knows no secrets, and masks only recognizable credentials in failure messages. */
+    public DriverRun(
+            String name,
+            String leadership,
+            String node,
+            Driver driver,
+            ThreadFactory threads,
+            Supplier<Instant> wall,
+            Predicate<Duration> resign) {
+        this(name, leadership, node, driver, threads, wall, resign, Masking.CREDENTIALS::apply);
+    }
 
     /**
      * Creates the run. It calls the driver after the first {@link #tell}.
@@ -60,6 +75,7 @@ public final class DriverRun implements AutoCloseable {
      * @param resign gives up the leadership when the driver cannot be started, and does not apply for it again for the
      *     given time. Returns false if it does not give up the leadership; the driver is then started again on this
      *     node
+     * @param masking masks the secrets in a failure message; called on a thread from {@code threads}
      */
     public DriverRun(
             String name,
@@ -68,7 +84,8 @@ public final class DriverRun implements AutoCloseable {
             Driver driver,
             ThreadFactory threads,
             Supplier<Instant> wall,
-            Predicate<Duration> resign) {
+            Predicate<Duration> resign,
+            UnaryOperator<String> masking) {
         this.name = name;
         this.leadership = leadership;
         this.node = node;
@@ -76,6 +93,7 @@ public final class DriverRun implements AutoCloseable {
         this.threads = threads;
         this.wall = wall;
         this.resign = resign;
+        this.masking = masking;
         this.lastTakeover = new Takeover(leadership, node, 0, wall.get(), Optional.empty(), List.of());
         this.status = new DriverStatus(
                 name, leadership, DriverState.STOPPING, OptionalLong.empty(), wall.get(), Optional.empty());
@@ -204,7 +222,7 @@ public final class DriverRun implements AutoCloseable {
             Void unused = attempt.result().get(driver.timeout().toNanos(), TimeUnit.NANOSECONDS);
             return Optional.empty();
         } catch (ExecutionException | CancellationException e) {
-            return Optional.of(truncated(FailureText.of(Objects.requireNonNullElse(e.getCause(), e))));
+            return Optional.of(truncated(masking.apply(FailureText.of(Objects.requireNonNullElse(e.getCause(), e)))));
         } catch (TimeoutException e) {
             Thread worker = attempt.worker().orElseThrow();
             worker.interrupt();

@@ -1,5 +1,6 @@
 package io.arewealive.show;
 
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Formats exceptions for operators. */
@@ -17,7 +18,12 @@ public final class FailureText {
 
     /** Like {@link #of(Throwable)}, but truncates the text to {@code maxLength} characters. */
     public static String of(Throwable failure, int maxLength) {
-        String text = of(failure);
+        return of(failure, UnaryOperator.identity(), maxLength);
+    }
+
+    /** Like {@link #of(Throwable, int)}, but masks the text before truncating it. */
+    public static String of(Throwable failure, UnaryOperator<String> masking, int maxLength) {
+        String text = masking.apply(of(failure));
         return text.substring(0, Math.min(text.length(), maxLength));
     }
 

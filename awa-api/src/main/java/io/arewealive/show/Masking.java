@@ -1,46 +1,90 @@
 package io.arewealive.show;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Masks known secrets in texts. */
+/**
+ * Masks known secrets in texts, and credentials that are recognizable by their position, such as a password in a URL.
+ * The time required is linear in the length of the text. Immutable.
+ */
 public final class Masking {
 
     public static final String MASK = "******";
 
+    /** Knows no secrets, and therefore masks only recognizable credentials. */
+    public static final Masking CREDENTIALS = new Masking(Stream.empty());
+
     /** The minimum length of a secret that is masked. A shorter secret would also match parts of unrelated words. */
     private static final int MIN_LENGTH = 4;
 
-    private static final Pattern BEFORE_HOST = Pattern.compile("(://)[^/?#@\\s]*@");
-    private static final Pattern IN_QUERY =
-            Pattern.compile("(?i)([?&;][^=&;\\s]*(?:password|passwd|pwd|secret|token|key|signature|sig)=)[^&;#\\s]*");
+    /** The maximum length of a secret that may be an ordinary word, if it consists only of letters. */
+    private static final int MAX_WORD_LENGTH = 11;
 
-    private final List<String> secrets;
+    private static final String PARAMETER =
+            "[\\w.%-]{0,64}(?:password|passwd|pwd|secret|token|key|signature|sig)\\d?=";
 
-    /**
-     * Masks passwords and tokens in the user info and the parameters of a URL, whether or not they come from a secret
-     * setting.
-     */
-    public static String inUrl(String text) {
-        return text.contains("://")
-                ? IN_QUERY.matcher(BEFORE_HOST.matcher(text).replaceAll("$1" + MASK + "@"))
-                        .replaceAll("$1" + MASK)
-                : text;
-    }
+    /** The patterns of credentials, in the order of their use. Group 1 is the text before the credential. */
+    private static final List<Pattern> POSITIONS = Stream.of(
+                    "([?&]" + PARAMETER + ")" + valueUntil("&"),
+                    "(;" + PARAMETER + ")" + valueUntil(";"),
+                    // Also in PGPASSWORD=, and in a URL that is itself URL-encoded; not if it is already masked.
+                    "(passw(?:or)?d\\d?(?:=|%3D))(?!\\*{3})" + valueUntil(""),
+                    "(jdbc:oracle:\\w{1,8}:)[^/@\\s]{1,128}+/(?:\"[^\"\\n]{0,128}+\"|[^\\s\"]{1,128})(?=@)",
+                    // A password with an unescaped /, ? or #. Digits after the colon are a port.
+                    "(://)[^/:@\\[\\s\"]*+:(?!\\d*+[/?#;,])[^@\\s\"]{1,256}+(?=@)",
+                    "(://)[^/?#\\s\"]*(?=@)")
+            .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE))
+            .toList();
 
+    private final List<Pattern> secrets;
+
+    /** Creates a masking for these secrets, which are also recognized in URL-encoded form. */
     public Masking(Stream<String> secrets) {
         this.secrets = secrets.filter(secret -> secret.length() >= MIN_LENGTH)
+                .flatMap(Masking::spellings)
                 .distinct()
                 .sorted(Comparator.comparing(String::length).reversed())
+                .map(Masking::patternOf)
                 .toList();
     }
 
+    /**
+     * Returns the pattern of a value in braces, in quotes, or up to a separator. An unquoted value also ends before a
+     * double quote, even an escaped one, so that a JSON document remains valid.
+     */
+    private static String valueUntil(String separator) {
+        return "(?:\\{(?:[^}\\n]|\\}\\}){0,256}+\\}|'[^'\\n]{0,256}+'|\"[^\"\\n]{0,256}+\"|(?:[^" + separator
+                + "\\s\"\\\\]|\\\\[^\"\\s])++)";
+    }
+
+    private static Stream<String> spellings(String secret) {
+        String encoded = URLEncoder.encode(secret, StandardCharsets.UTF_8);
+        return Stream.of(secret, encoded, encoded.replace("+", "%20"));
+    }
+
+    /** A secret that may be an ordinary word is masked only as a whole word, so that it does not damage other words. */
+    private static Pattern patternOf(String secret) {
+        boolean isWord = secret.length() <= MAX_WORD_LENGTH && secret.chars().allMatch(Character::isLetter);
+        return Pattern.compile(isWord ? "(?<!\\p{L})" + secret + "(?!\\p{L})" : Pattern.quote(secret));
+    }
+
+    /** Masks the credentials in a text that contains a URL. Returns any other text unchanged. */
+    public static String inUrl(String text) {
+        return text.contains("://") || text.contains("jdbc:") ? CREDENTIALS.apply(text) : text;
+    }
+
+    /** Returns the masked text. Mask a text before truncating it, because a partial secret is not recognized. */
     public String apply(String text) {
         String masked = text;
-        for (String secret : secrets) {
-            masked = masked.replace(secret, MASK);
+        for (Pattern secret : secrets) {
+            masked = secret.matcher(masked).replaceAll(MASK);
+        }
+        for (Pattern position : POSITIONS) {
+            masked = position.matcher(masked).replaceAll("$1" + MASK);
         }
         return masked;
     }

@@ -83,7 +83,7 @@ final class NodeAssembly {
         var mailbox = new Mailbox();
         this.config = config;
         this.replacements = new NodeResources.Replacements(channelOptions, onChannel, disks);
-        this.threads = new Threads(config.identity().name(), nanos);
+        this.threads = new Threads(config.identity().name(), nanos, config.masking());
         this.env = new NodeEnvironment(
                 plan,
                 config,

@@ -1,5 +1,6 @@
 package io.arewealive.core.process;
 
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.exec.Execution;
 
 /** Describes the outcome of a program, as a phrase that completes a sentence. */
@@ -26,12 +27,12 @@ public final class ExitDescriptions {
         };
     }
 
-    /** Returns a colon and the last line that is not blank; an empty string if there is none. */
+    /** Returns a colon and the last line that is not blank, with secrets masked; an empty string if there is none. */
     public static String lastLine(String said) {
         return said.lines()
                 .filter(line -> !line.isBlank())
                 .reduce((earlier, later) -> later)
-                .map(line -> ": " + line.strip())
+                .map(line -> ": " + ForeignText.masked(line.strip()))
                 .orElse("");
     }
 }

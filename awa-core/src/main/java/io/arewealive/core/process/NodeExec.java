@@ -1,5 +1,6 @@
 package io.arewealive.core.process;
 
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.BoundedMap;
 import io.arewealive.core.settings.ExecSettings;
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.UnaryOperator;
 
 /** Runs programs on this node and remembers the most recent executions. Thread-safe. */
 public final class NodeExec implements Exec {
@@ -101,11 +103,14 @@ public final class NodeExec implements Exec {
         return first == null ? mine : first;
     }
 
-    /** Runs the program on its own thread, so that interrupting the caller does not abort the program. */
+    /**
+     * Runs a requested command on its own thread, so that interrupting the caller does not abort the program. The
+     * output is recorded unchanged, because the user has asked for it.
+     */
     private void run(String what, ProgramCall job, CompletableFuture<Execution> result) {
         threads.single("awa-exec-" + threads.node(), () -> {
                     try {
-                        result.complete(run(what, job));
+                        result.complete(execute(what, job, Optional.of(UnaryOperator.identity())));
                     } catch (Throwable e) {
                         result.completeExceptionally(e);
                     }
@@ -114,13 +119,13 @@ public final class NodeExec implements Exec {
     }
 
     /**
-     * Runs a program and records the execution.
+     * Runs a program and records the execution. Secrets are masked in the recorded output, but not in the result.
      *
      * @param what the purpose, as shown in the status
      * @throws InterruptedException if the calling thread was interrupted; the program has been killed
      */
     public Execution run(String what, ProgramCall job) throws InterruptedException {
-        return run(what, job, true);
+        return execute(what, job, Optional.of(ForeignText::masked));
     }
 
     /**
@@ -128,15 +133,21 @@ public final class NodeExec implements Exec {
      * all other executions from the history.
      */
     public Execution runUnrecorded(String what, ProgramCall job) throws InterruptedException {
-        return run(what, job, false);
+        return execute(what, job, Optional.empty());
     }
 
-    private Execution run(String what, ProgramCall job, boolean remembered) throws InterruptedException {
+    /**
+     * Runs a program.
+     *
+     * @param recording converts the output for the history; empty if the execution is not recorded
+     */
+    private Execution execute(String what, ProgramCall job, Optional<UnaryOperator<String>> recording)
+            throws InterruptedException {
         Instant began = clock.instant();
         try {
             ExecutionResult ran = runner.run(job);
             return createExecution(
-                    remembered,
+                    recording,
                     what,
                     began,
                     ran.took(),
@@ -146,7 +157,7 @@ public final class NodeExec implements Exec {
                     ran.err());
         } catch (IOException | RejectedExecutionException | IllegalArgumentException e) {
             return createExecution(
-                    remembered,
+                    recording,
                     what,
                     began,
                     Duration.ZERO,
@@ -156,7 +167,7 @@ public final class NodeExec implements Exec {
                     String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             createExecution(
-                    remembered,
+                    recording,
                     what,
                     began,
                     Duration.between(began, clock.instant()),
@@ -179,7 +190,7 @@ public final class NodeExec implements Exec {
     }
 
     private synchronized Execution createExecution(
-            boolean remembered,
+            Optional<UnaryOperator<String>> recording,
             String what,
             Instant began,
             Duration took,
@@ -187,14 +198,15 @@ public final class NodeExec implements Exec {
             OptionalLong exitCode,
             String out,
             String err) {
-        if (!remembered) {
+        if (recording.isEmpty()) {
             return new Execution(0, what, began, took, outcome, exitCode, out, err);
         }
-        var execution = new Execution(++last, what, began, took, outcome, exitCode, out, err);
-        past.addLast(execution);
+        UnaryOperator<String> recorded = recording.get();
+        past.addLast(
+                new Execution(++last, what, began, took, outcome, exitCode, recorded.apply(out), recorded.apply(err)));
         if (past.size() > MAX_HISTORY) {
             past.removeFirst();
         }
-        return execution;
+        return new Execution(last, what, began, took, outcome, exitCode, out, err);
     }
 }

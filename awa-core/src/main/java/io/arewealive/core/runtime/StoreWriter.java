@@ -1,6 +1,7 @@
 package io.arewealive.core.runtime;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.RejectingExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.Effect;
@@ -124,7 +125,7 @@ public final class StoreWriter implements AutoCloseable {
             mailbox.result(new Input.StoreOpened(
                     Optional.empty(),
                     0,
-                    "the database cannot be opened, everything else continues: " + e.getMessage()));
+                    ForeignText.masked("the database cannot be opened, everything else continues: " + e.getMessage())));
         }
     }
 
@@ -174,10 +175,11 @@ public final class StoreWriter implements AutoCloseable {
                 work.run();
                 mailbox.result(whenDone);
             } catch (StoreException e) {
-                mailbox.result(new Input.StoreFailed(String.valueOf(e.getMessage()), e.wantsRebuild()));
+                mailbox.result(
+                        new Input.StoreFailed(ForeignText.masked(String.valueOf(e.getMessage())), e.wantsRebuild()));
             } catch (Throwable e) {
                 LOG.warn("node={} store failed unexpectedly", node, e);
-                mailbox.result(new Input.StoreFailed(e.toString(), true));
+                mailbox.result(new Input.StoreFailed(ForeignText.masked(e.toString()), true));
             }
         });
     }

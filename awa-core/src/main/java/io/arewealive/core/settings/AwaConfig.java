@@ -236,9 +236,19 @@ public record AwaConfig(
         return texts.find(key);
     }
 
-    /** Returns the text with every secret of this configuration masked. */
+    /** Returns the text as masked by {@link #masking}. */
     public String masked(String text) {
-        return new Masking(Stream.concat(texts.secrets(), security.password().stream())).apply(text);
+        return masking().apply(text);
+    }
+
+    /**
+     * Returns the masking for the secrets of this configuration. The names of the cluster and the node, and the
+     * well-known SNMP communities, never count as secrets: masking them would hide nothing, and would damage texts.
+     */
+    public Masking masking() {
+        List<String> wellKnown = List.of(identity.cluster(), identity.name(), "public", "private");
+        return new Masking(Stream.concat(texts.secrets(), security.password().stream())
+                .filter(secret -> !wellKnown.contains(secret)));
     }
 
     /**

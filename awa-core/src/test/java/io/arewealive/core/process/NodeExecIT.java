@@ -101,4 +101,26 @@ class NodeExecIT {
     private static NamedCommand command(String id, Duration timeout, String... argv) {
         return new NamedCommand(id, List.of(argv), Optional.empty(), timeout);
     }
+
+    @Test
+    void masksHistoryAndDescriptionButNotTheOutputThatCallersParse() throws InterruptedException {
+        NodeExec exec = with(ExecMode.NONE);
+
+        Execution run = exec.run(
+                "hook", ProgramCall.of(List.of("/bin/sh", "-c", "echo password=p4ss; exit 1"), Duration.ofMinutes(1)));
+
+        assertEquals("password=p4ss\n", run.out());
+        assertEquals("password=******\n", exec.past().get(0).out());
+        assertEquals("ended with exit code 1: password=******", ExitDescriptions.describe(run));
+    }
+
+    @Test
+    void keepsOutputOfRequestedCommand() {
+        NamedCommand command = command("x", Duration.ofMinutes(1), "/bin/echo", "password=p4ss");
+        var exec = new NodeExec(
+                threads, new ExecSettings(ExecMode.NAMED, List.of(command)), runner, InstantSource.system());
+
+        assertEquals("password=p4ss\n", exec.run("x").out());
+        assertEquals("password=p4ss\n", exec.past().get(0).out());
+    }
 }

@@ -21,6 +21,7 @@ import io.arewealive.internal.DueTimes;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
+import io.arewealive.show.Masking;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -207,7 +208,7 @@ final class InMemoryJob {
             return Optional.empty();
         } catch (Throwable e) {
             node.failed("the scheduled task " + name, e);
-            return Optional.of(e.toString());
+            return Optional.of(Masking.CREDENTIALS.apply(e.toString()));
         }
     }
 }

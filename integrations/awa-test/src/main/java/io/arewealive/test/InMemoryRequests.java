@@ -4,6 +4,7 @@ import io.arewealive.ask.Answer;
 import io.arewealive.ask.RequestHandler;
 import io.arewealive.ask.Requests;
 import io.arewealive.part.Registration;
+import io.arewealive.show.Masking;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -58,7 +59,7 @@ final class InMemoryRequests implements Requests {
             Thread.currentThread().interrupt();
             return refused(e.toString());
         } catch (Exception e) {
-            return refused(e.toString());
+            return refused(Masking.CREDENTIALS.apply(e.toString()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.arewealive.test;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import io.arewealive.show.Masking;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
@@ -83,7 +84,7 @@ record StatusReport(NodeContext node, NodeId id, Instant start) {
                     ProblemCode.THREAD_FAILED,
                     Severity.WARNING,
                     InMemoryAwa.NODE,
-                    "a task, job or listener failed: " + failure,
+                    "a task, job or listener failed: " + Masking.CREDENTIALS.apply(failure.toString()),
                     "see failures()"));
         }
         return problems;

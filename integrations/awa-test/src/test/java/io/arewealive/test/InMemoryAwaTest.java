@@ -253,4 +253,18 @@ class InMemoryAwaTest {
     private Thread nextTask() throws InterruptedException {
         return Optional.ofNullable(startedTasks.poll(1, TimeUnit.MINUTES)).orElseThrow();
     }
+
+    @Test
+    void masksCredentialsInTheStatusButNotInFailures() {
+        String url = "jdbc:postgresql://db/o?password=p4ss";
+        awa.schedule("report", Schedule.every(ofHours(1)), due -> {
+            throw new IllegalStateException(url);
+        });
+
+        awa.advanceClock(ofHours(1));
+
+        String status = awa.status().toString();
+        assertTrue(status.contains("password=******") && !status.contains("p4ss"), status);
+        assertEquals(url, awa.failures().get(0).getMessage());
+    }
 }

@@ -6,6 +6,7 @@ import io.arewealive.core.alerts.rules.AlertEvents;
 import io.arewealive.core.alerts.rules.EventBacklog;
 import io.arewealive.core.alerts.rules.Notice;
 import io.arewealive.core.alerts.rules.SendResult;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.event.Event;
 import io.arewealive.spi.EventReceiver;
 import io.arewealive.status.Severity;
@@ -67,7 +68,7 @@ public final class ExtensionReceiver implements AlertReceiver {
                     events,
                     failure -> then.accept(failure.map(SendResult::failed).orElse(SendResult.DELIVERED)));
         } catch (RuntimeException e) {
-            then.accept(SendResult.failed(e.toString()));
+            then.accept(SendResult.failed(ForeignText.masked(e.toString())));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.arewealive.core.base.thread;
 
 import io.arewealive.core.base.values.BoundedMap;
+import io.arewealive.show.Masking;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
@@ -35,6 +36,7 @@ public final class Threads implements AutoCloseable {
 
     private final String node;
     private final LongSupplier nanos;
+    private final Masking masking;
     private final LogLineQueue lines = new LogLineQueue(this::reportDropped);
     private final Thread writer;
     private final Map<String, Failure> failures = new BoundedMap<>(MAX_SHOWN);
@@ -49,14 +51,21 @@ public final class Threads implements AutoCloseable {
     /** The failures of one task. */
     private record Failure(long times, long lastNanos, String last) {}
 
+    /** Creates a thread factory that knows no secrets. */
+    public Threads(String node, LongSupplier nanos) {
+        this(node, nanos, Masking.CREDENTIALS);
+    }
+
     /**
      * Creates the thread factory of a node.
      *
      * @param nanos the monotonic clock
+     * @param masking masks the failures of the threads, and each {@link ForeignText} on these threads
      */
-    public Threads(String node, LongSupplier nanos) {
+    public Threads(String node, LongSupplier nanos, Masking masking) {
         this.node = node;
         this.nanos = nanos;
+        this.masking = masking;
         this.writer = new NodeThread(
                 this, "awa-logger-" + node, () -> runWithRestarts("the writing of the log", lines::write));
     }
@@ -64,6 +73,10 @@ public final class Threads implements AutoCloseable {
     /** Returns the name of the node. */
     public String node() {
         return node;
+    }
+
+    Masking masking() {
+        return masking;
     }
 
     /** Returns the time of the node's monotonic clock. */
@@ -205,7 +218,7 @@ public final class Threads implements AutoCloseable {
      */
     public void failed(String what, String then, Throwable failure) {
         try {
-            long times = count(what, failure);
+            long times = count(what, masking.apply(String.valueOf(failure)));
             if (Long.bitCount(times) == 1) { // log only the 1st, 2nd, 4th, 8th, … failure
                 LogHolder.LOG.warn("node={} {} failed and {}; times so far: {}", node, what, then, times, failure);
             }
@@ -214,9 +227,9 @@ public final class Threads implements AutoCloseable {
         }
     }
 
-    private synchronized long count(String what, Throwable failure) {
+    private synchronized long count(String what, String failure) {
         Failure before = failures.remove(what);
-        var now = new Failure(before == null ? 1 : before.times() + 1, nanos.getAsLong(), String.valueOf(failure));
+        var now = new Failure(before == null ? 1 : before.times() + 1, nanos.getAsLong(), failure);
         failures.put(what, now);
         return now.times();
     }

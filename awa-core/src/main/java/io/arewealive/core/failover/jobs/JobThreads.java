@@ -2,6 +2,7 @@ package io.arewealive.core.failover.jobs;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.CallbackPool;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.jobs.rules.ScheduledRun;
 import io.arewealive.failover.JobOptions;
@@ -150,7 +151,7 @@ final class JobThreads {
                     }
                 },
                 // If the call fails, report the run as finished, or its lease would be renewed forever.
-                failure -> end(name, Optional.of(failure.toString())));
+                failure -> end(name, Optional.of(describe(failure))));
     }
 
     /**
@@ -170,7 +171,7 @@ final class JobThreads {
             task.run(run);
         } catch (Throwable e) {
             thrown = Optional.of(e.getClass().getName()); // in case toString() throws
-            thrown = Optional.of(ScheduledRun.shortened(e.toString(), MAX_MESSAGE_LENGTH));
+            thrown = Optional.of(describe(e));
             LOG.warn(
                     "node={} job {}: attempt {} of the run of {} failed",
                     threads.node(),
@@ -184,6 +185,10 @@ final class JobThreads {
             }
             end(name, thrown);
         }
+    }
+
+    private static String describe(Throwable failure) {
+        return ScheduledRun.shortened(ForeignText.masked(failure.toString()), MAX_MESSAGE_LENGTH);
     }
 
     private synchronized boolean wasInterrupted(String name) {

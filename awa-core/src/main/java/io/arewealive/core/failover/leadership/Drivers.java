@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.process.guard.CrashNotifier;
@@ -73,7 +74,8 @@ final class Drivers {
                 pause -> {
                     controller.resign(leadership, pause);
                     return true;
-                });
+                },
+                ForeignText::masked);
         Optional.ofNullable(localDrivers.put(name, run)).ifPresent(this::remove);
         controller.extendHandover(leadership, driver.timeout());
         part.addListener(new DriverListener(run));

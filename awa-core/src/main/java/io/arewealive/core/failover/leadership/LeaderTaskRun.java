@@ -1,11 +1,11 @@
 package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Backoff;
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.failover.LeaderTask;
-import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -157,7 +157,7 @@ final class LeaderTaskRun implements StoppableListener {
     /** Returns a short, non-empty description of a failure, which can be stored in a record unchanged. */
     private static String describe(Throwable failure) {
         try {
-            String text = FailureText.of(failure, MAX_FAILURE_LENGTH)
+            String text = ForeignText.messageOf(failure, MAX_FAILURE_LENGTH)
                     .replaceAll("[\\p{Cc}\\p{Cs}]", " ")
                     .strip();
             return text.isEmpty() ? failure.getClass().getName() : text;

@@ -5,6 +5,7 @@ import io.arewealive.ask.Requests;
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckResult.CheckState;
 import io.arewealive.core.base.thread.AsyncLogger;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.values.BoundedMap;
 import java.io.IOException;
 import java.time.Duration;
@@ -301,7 +302,8 @@ final class CheckReceiver {
             Thread.currentThread().interrupt();
             result.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, "the node is stopping"));
         } catch (Throwable e) { // a probe may throw anything, and the origin must still get a result
-            result.complete(CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, e.toString()));
+            result.complete(
+                    CheckResult.of(node.get(), check.name(), CheckState.UNKNOWN, ForeignText.masked(e.toString())));
         }
     }
 

@@ -2,6 +2,7 @@ package io.arewealive.core.fleet.check;
 
 import io.arewealive.check.CheckResult;
 import io.arewealive.check.CheckResult.CheckState;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.Step;
 import io.arewealive.core.fleet.execution.StepRunner;
@@ -49,9 +50,13 @@ record CheckRunner(
         try {
             probe = probe(check, batch);
         } catch (IllegalArgumentException e) {
-            return Observation.unknown(String.valueOf(e.getMessage()));
+            return Observation.unknown(describe(e));
         }
         return observe(probe, check);
+    }
+
+    private static String describe(IllegalArgumentException refusal) {
+        return ForeignText.masked(String.valueOf(refusal.getMessage()));
     }
 
     private Observation observe(Probe probe, CheckDefinition check) throws InterruptedException {
@@ -86,7 +91,7 @@ record CheckRunner(
         try {
             probe = probe(check, batch);
         } catch (IllegalArgumentException e) {
-            return CheckResult.of(node.get(), check.name(), CheckState.UNSUPPORTED, String.valueOf(e.getMessage()));
+            return CheckResult.of(node.get(), check.name(), CheckState.UNSUPPORTED, describe(e));
         }
         Observation found = observe(probe, check);
         CheckResult result;
@@ -125,7 +130,9 @@ record CheckRunner(
                 state = hasSucceeded ? CheckState.REPAIRED : CheckState.OK;
             }
         }
-        String out = attempt.run().map(each -> each.out() + each.err()).orElse("");
+        String out = attempt.run()
+                .map(each -> ForeignText.masked(each.out() + each.err()))
+                .orElse("");
         return new CheckResult(
                 node.get(),
                 check.name(),

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.execution;
 
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.Step;
@@ -7,7 +8,6 @@ import io.arewealive.core.fleet.probe.Background;
 import io.arewealive.core.fleet.probe.SystemdUnits;
 import io.arewealive.core.fleet.probe.TimedProbe;
 import io.arewealive.heartbeat.Probe;
-import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +60,7 @@ public record StepRunner(
                 result.complete(end.failure());
             }
         } catch (RuntimeException e) { // for example, a task is rejected because too many threads hang
-            result.complete(Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH)));
+            result.complete(Optional.of(ForeignText.messageOf(e, MAX_MESSAGE_LENGTH)));
         }
     }
 
@@ -72,7 +72,7 @@ public record StepRunner(
             Thread.currentThread().interrupt();
             return Optional.of("the node was stopped while it ran");
         } catch (Throwable e) { // a command may throw anything
-            return Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH));
+            return Optional.of(ForeignText.messageOf(e, MAX_MESSAGE_LENGTH));
         }
     }
 

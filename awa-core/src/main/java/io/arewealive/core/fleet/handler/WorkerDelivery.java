@@ -1,6 +1,7 @@
 package io.arewealive.core.fleet.handler;
 
 import io.arewealive.command.Outcome;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.values.Backoff;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.controller.ControllerContext;
@@ -14,7 +15,6 @@ import io.arewealive.failover.LeaderTask;
 import io.arewealive.heartbeat.ServiceChange;
 import io.arewealive.heartbeat.Worker;
 import io.arewealive.kv.KvWrite;
-import io.arewealive.show.FailureText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ final class WorkerDelivery implements LeaderTask {
         } catch (InterruptedException e) {
             throw e;
         } catch (Throwable e) { // a worker may throw anything
-            return Optional.of(FailureText.of(e, MAX_MESSAGE_LENGTH));
+            return Optional.of(ForeignText.messageOf(e, MAX_MESSAGE_LENGTH));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.monitor;
 
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
@@ -352,7 +353,7 @@ public final class MonitorLoop {
             Thread.currentThread().interrupt();
             return new CheckRepair.Result(CheckRepair.Outcome.FAILED, "the node was stopped while it ran");
         } catch (RuntimeException | Error e) { // the controller must always be told that the action has finished
-            return new CheckRepair.Result(CheckRepair.Outcome.FAILED, e.toString());
+            return new CheckRepair.Result(CheckRepair.Outcome.FAILED, ForeignText.masked(e.toString()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.fleet.probe;
 
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Observation.JustifiedRepair;
@@ -55,7 +56,8 @@ public final class ProbeCalls {
             Observation found = probe instanceof ObservingProbe own
                     ? own.observe(now, timeout)
                     : converted(probe.look(now, timeout));
-            return found.with(found.code(), found.detail().map(text -> shortened(text, MAX_DETAIL_LENGTH)));
+            return found.with(
+                    found.code(), found.detail().map(text -> shortened(ForeignText.masked(text), MAX_DETAIL_LENGTH)));
         } catch (Throwable e) {
             return failed(probe, e);
         }
@@ -107,10 +109,10 @@ public final class ProbeCalls {
 
     /** Returns a short, one-line description of an exception. */
     static String reason(Throwable e) {
-        if (e instanceof UnknownHostException && !String.valueOf(e.getMessage()).contains(" ")) {
-            return "the name " + e.getMessage() + " is not known"; // Java's own message is just the host name
+        String message = ForeignText.masked(FailureText.of(e));
+        if (e instanceof UnknownHostException && !message.contains(" ")) {
+            return "the name " + message + " is not known"; // Java's own message is just the host name
         }
-        String message = FailureText.of(e);
         return shortened(message.lines().findFirst().orElse(message).strip(), MAX_MESSAGE_LENGTH);
     }
 

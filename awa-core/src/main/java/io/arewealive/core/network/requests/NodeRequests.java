@@ -4,6 +4,7 @@ import io.arewealive.ask.Answer;
 import io.arewealive.ask.RequestHandler;
 import io.arewealive.ask.Requests;
 import io.arewealive.core.base.thread.ElasticExecutor;
+import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.base.wire.Protocol;
@@ -211,7 +212,7 @@ public final class NodeRequests implements Requests, AutoCloseable {
             Thread.currentThread().interrupt();
             return refusal(question, "the node is shutting down");
         } catch (Throwable e) {
-            return refusal(question, e.toString());
+            return refusal(question, ForeignText.masked(e.toString()));
         }
     }
 

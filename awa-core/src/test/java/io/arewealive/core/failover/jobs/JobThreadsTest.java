@@ -7,12 +7,14 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
 import io.arewealive.failover.JobOptions;
 import io.arewealive.failover.JobRun;
+import io.arewealive.show.Masking;
 import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +75,25 @@ class JobThreadsTest {
 
     private String next() throws InterruptedException {
         return events.poll(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void masksFailureBeforeTruncatingIt() throws InterruptedException {
+        String secret = "s3cret-".repeat(200);
+        try (var masking = new Threads("test", System::nanoTime, new Masking(Stream.of(secret)))) {
+            var failing = new JobThreads(masking, (name, thrown) -> events.add(thrown.orElse("")), name -> {});
+            failing.put(
+                    "report",
+                    new JobThreads.Task(
+                            run -> {
+                                throw new IllegalStateException("jdbc:postgresql://db/o?password=p4ss or " + secret);
+                            },
+                            JobOptions.DEFAULT));
+
+            failing.begin("report", RUN);
+
+            assertEquals("java.lang.IllegalStateException: jdbc:postgresql://db/o?password=****** or ******", next());
+            failing.removeAll();
+        }
     }
 }

@@ -1,0 +1,28 @@
+package io.arewealive.core.base.thread;
+
+import io.arewealive.show.FailureText;
+import io.arewealive.show.Masking;
+
+/**
+ * Masks texts that AWA did not write, such as exception messages and program output, before they are stored or sent.
+ * The secrets are those of the node that owns the calling thread. On any other thread, only recognizable credentials
+ * are masked.
+ *
+ * <p>Mask a text after parsing it, and before truncating it or combining it with names.
+ */
+public final class ForeignText {
+
+    private ForeignText() {}
+
+    /** Returns the text without secrets. */
+    public static String masked(String text) {
+        Masking masking =
+                Thread.currentThread() instanceof NodeThread own ? own.owner().masking() : Masking.CREDENTIALS;
+        return masking.apply(text);
+    }
+
+    /** Returns the message of an exception without secrets, truncated to {@code maxLength} characters. */
+    public static String messageOf(Throwable failure, int maxLength) {
+        return FailureText.of(failure, ForeignText::masked, maxLength);
+    }
+}
