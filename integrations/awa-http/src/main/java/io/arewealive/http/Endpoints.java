@@ -3,6 +3,7 @@ package io.arewealive.http;
 import io.arewealive.Awa;
 import io.arewealive.http.metrics.Metrics;
 import io.arewealive.http.page.StatusPage;
+import io.arewealive.status.AnonymousStatus;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.StatusDocument;
@@ -15,14 +16,16 @@ final class Endpoints implements StatusHandler {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     private final Awa awa;
+    private final boolean showsFailures;
     private final Probes probes;
     private final StatusPage page;
     private final JsonProvider json = JsonProvider.provider();
 
-    Endpoints(Awa awa) {
+    Endpoints(Awa awa, boolean showsFailures) {
         this.awa = awa;
+        this.showsFailures = showsFailures;
         this.probes = new Probes(awa);
-        this.page = new StatusPage(awa.events());
+        this.page = new StatusPage(awa.events(), showsFailures);
     }
 
     @Override
@@ -44,8 +47,12 @@ final class Endpoints implements StatusHandler {
         };
     }
 
+    private ClusterStatus status() {
+        return showsFailures ? awa.status() : AnonymousStatus.of(awa.status());
+    }
+
     private String statusDocument() {
-        return json.createObjectBuilder(StatusDocument.of(awa.status())).build() + "\n";
+        return json.createObjectBuilder(StatusDocument.of(status())).build() + "\n";
     }
 
     /**
@@ -56,7 +63,7 @@ final class Endpoints implements StatusHandler {
         // Read the local state first, because it contains the age of the status. In the opposite order, the status
         // could be older than the age that the response reports.
         LocalState state = awa.localState();
-        ClusterStatus status = awa.status();
+        ClusterStatus status = status();
         StatusPage.Rendered rendered = page.render(status, state);
         boolean isKnown = request.header("If-None-Match")
                 .filter(tags -> tags.contains(rendered.tag()))

@@ -21,9 +21,19 @@ public interface StatusHandler {
     /**
      * Returns a handler for this node. Reuse the handler, because it caches the cluster's history. It has no threads
      * and need not be closed.
+     *
+     * <p>The responses show the class of an exception, but neither its message nor the output of a program.
      */
     static StatusHandler of(Awa awa) {
-        return new Endpoints(awa);
+        return new Endpoints(awa, false);
+    }
+
+    /**
+     * Like {@link #of}, but the responses include exception messages and program output, with secrets masked. Use this
+     * handler only on a loopback address or behind a login.
+     */
+    static StatusHandler withFailureMessages(Awa awa) {
+        return new Endpoints(awa, true);
     }
 
     /** Returns the response. For {@code HEAD} it is the same as for {@code GET}, and the web server omits the body. */

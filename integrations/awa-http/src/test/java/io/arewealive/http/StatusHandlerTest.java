@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StatusHandlerTest {
 
     private final ExampleCluster cluster = new ExampleCluster(3);
-    private final StatusHandler handler = StatusHandler.of(cluster.awa());
+    private final StatusHandler handler = StatusHandler.withFailureMessages(cluster.awa());
 
     @ParameterizedTest
     @CsvSource({

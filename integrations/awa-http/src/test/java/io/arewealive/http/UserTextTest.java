@@ -85,6 +85,6 @@ class UserTextTest {
                 Section.SERVICES,
                 List.of(ServiceStatus.COLUMNS.with(
                         Examples.shop(StateCode.SILENT, text), Map.of("name", text, "host", text))));
-        return StatusHandler.of(cluster.awa());
+        return StatusHandler.withFailureMessages(cluster.awa());
     }
 }

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -34,8 +35,10 @@ class ActuatorConfiguration {
         @Bean
         @ConditionalOnExpression(HEALTH_ENABLED)
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(Optional<Awa> awa) {
-            return () -> convert(awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED));
+        org.springframework.boot.actuate.health.HealthIndicator awaHealthIndicator(
+                Optional<Awa> awa, Environment environment) {
+            boolean isPublic = new WebAccess(environment).areHealthDetailsPublic();
+            return () -> convert(awa.map(node -> NodeHealth.of(node, isPublic)).orElse(NodeHealth.DISABLED));
         }
 
         @Bean
@@ -59,8 +62,10 @@ class ActuatorConfiguration {
         @Bean
         @ConditionalOnExpression(HEALTH_ENABLED)
         @ConditionalOnMissingBean(name = "awaHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(Optional<Awa> awa) {
-            return () -> convert(awa.map(NodeHealth::of).orElse(NodeHealth.DISABLED));
+        org.springframework.boot.health.contributor.HealthIndicator awaHealthIndicator(
+                Optional<Awa> awa, Environment environment) {
+            boolean isPublic = new WebAccess(environment).areHealthDetailsPublic();
+            return () -> convert(awa.map(node -> NodeHealth.of(node, isPublic)).orElse(NodeHealth.DISABLED));
         }
 
         @Bean
@@ -88,8 +93,8 @@ class ActuatorConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "awaEndpoint")
         @Conditional(FreeEndpointId.class)
-        AwaEndpoint awaEndpoint(Awa awa) {
-            return new AwaEndpoint(awa);
+        AwaEndpoint awaEndpoint(Awa awa, Environment environment) {
+            return new AwaEndpoint(awa, new WebAccess(environment).isActuatorLocal());
         }
     }
 

@@ -9,6 +9,7 @@ import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.kv.ReadException;
 import io.arewealive.show.Documents;
+import io.arewealive.status.AnonymousStatus;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import io.arewealive.status.StatusDocument;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -45,25 +47,36 @@ class AwaEndpoint {
             JobOperation.FORGET);
 
     private final Awa awa;
+    private final boolean isLocal;
 
-    AwaEndpoint(Awa awa) {
+    /**
+     * Creates the endpoint.
+     *
+     * @param isLocal whether Actuator listens only on loopback
+     */
+    AwaEndpoint(Awa awa, boolean isLocal) {
         this.awa = awa;
+        this.isLocal = isLocal;
     }
 
     @ReadOperation
-    public Map<String, @Nullable Object> status() {
-        return StatusDocument.of(awa.status());
+    public Map<String, @Nullable Object> status(SecurityContext reader) {
+        return StatusDocument.of(statusFor(reader));
     }
 
     @ReadOperation
-    public WebEndpointResponse<Object> list(@Selector String list) {
+    public WebEndpointResponse<Object> list(SecurityContext reader, @Selector String list) {
         if (list.equals(LOCKS)) {
             return locks();
         }
-        ClusterStatus status = awa.status();
+        ClusterStatus status = statusFor(reader);
         return StatusDocument.of(status).get(list) instanceof List<?> rows
                 ? new WebEndpointResponse<>(Map.of("quorum", status.quorum(), list, rows))
                 : notFound("there is no such list; use problems, nodes, jobs, leaderships or locks");
+    }
+
+    private ClusterStatus statusFor(SecurityContext reader) {
+        return isLocal || reader.getPrincipal() != null ? awa.status() : AnonymousStatus.of(awa.status());
     }
 
     private WebEndpointResponse<Object> locks() {
@@ -75,8 +88,8 @@ class AwaEndpoint {
     }
 
     @ReadOperation
-    public WebEndpointResponse<Object> job(@Selector String list, @Selector String name) {
-        ClusterStatus status = awa.status();
+    public WebEndpointResponse<Object> job(SecurityContext reader, @Selector String list, @Selector String name) {
+        ClusterStatus status = statusFor(reader);
         JobStatus job = status.jobs().stream()
                 .filter(each -> list.equals(JOBS) && each.name().equals(name))
                 .findFirst()

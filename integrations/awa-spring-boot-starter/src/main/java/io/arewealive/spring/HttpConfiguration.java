@@ -1,7 +1,6 @@
 package io.arewealive.spring;
 
 import io.arewealive.Awa;
-import io.arewealive.http.StatusHandler;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,7 +13,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Mounts the status page, the health checks and the metrics at {@code awa.http.path}, if that is set. */
 @Configuration(proxyBeanMethods = false)
@@ -35,7 +33,7 @@ class HttpConfiguration {
 
         @Bean
         ServletRegistrationBean<StatusServlet> awaStatusServlet(ObjectProvider<Awa> awa, Environment environment) {
-            var servlet = new StatusServlet(SingletonSupplier.of(() -> StatusHandler.of(awa.getObject())));
+            var servlet = new StatusServlet(awa::getObject, new WebAccess(environment).isServerLocal());
             return new ServletRegistrationBean<>(servlet, environment.getRequiredProperty(PATH) + "/*");
         }
     }

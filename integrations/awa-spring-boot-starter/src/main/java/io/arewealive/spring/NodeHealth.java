@@ -3,6 +3,7 @@ package io.arewealive.spring;
 import io.arewealive.Awa;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.show.Words;
+import io.arewealive.status.AnonymousStatus;
 import io.arewealive.status.ClusterStatus;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,13 @@ record NodeHealth(String status, Map<String, Object> details) {
         return new NodeHealth(awa.awaitsFirstJoin() ? "OUT_OF_SERVICE" : "UP", Map.of());
     }
 
-    static NodeHealth of(Awa awa) {
-        ClusterStatus cluster = awa.status();
+    /**
+     * Returns the result of the indicator {@code awa}.
+     *
+     * @param isPublic whether other hosts can read the details without a login
+     */
+    static NodeHealth of(Awa awa, boolean isPublic) {
+        ClusterStatus cluster = isPublic ? AnonymousStatus.of(awa.status()) : awa.status();
         Optional<String> refusal = awa.refusal();
         Map<String, String> leaders = new TreeMap<>();
         cluster.leaderships().forEach(each -> each.leader().ifPresent(leader -> leaders.put(each.name(), leader)));

@@ -1,5 +1,6 @@
 package io.arewealive.spring;
 
+import io.arewealive.Awa;
 import io.arewealive.http.Request;
 import io.arewealive.http.Response;
 import io.arewealive.http.StatusHandler;
@@ -13,25 +14,32 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Serves a {@link StatusHandler} from a servlet container. */
 final class StatusServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Supplier<StatusHandler> handler;
+    private final transient Supplier<StatusHandler> anonymous;
+    private final transient Supplier<StatusHandler> detailed;
+    private final boolean isLocal;
 
     /**
      * Creates the servlet.
      *
-     * @param handler supplies the handler lazily, because the web server is created before the node
+     * @param awa supplies the node lazily, because the web server is created before the node
+     * @param isLocal whether the web server listens only on loopback
      */
-    StatusServlet(Supplier<StatusHandler> handler) {
-        this.handler = handler;
+    StatusServlet(Supplier<Awa> awa, boolean isLocal) {
+        this.anonymous = SingletonSupplier.of(() -> StatusHandler.of(awa.get()));
+        this.detailed = SingletonSupplier.of(() -> StatusHandler.withFailureMessages(awa.get()));
+        this.isLocal = isLocal;
     }
 
     @Override
     protected void service(HttpServletRequest in, HttpServletResponse out) throws IOException {
+        Supplier<StatusHandler> handler = isLocal || in.getUserPrincipal() != null ? detailed : anonymous;
         Response response =
                 in.getPathInfo() == null ? redirectToPage(in) : handler.get().handle(toRequest(in));
         out.setStatus(response.status());

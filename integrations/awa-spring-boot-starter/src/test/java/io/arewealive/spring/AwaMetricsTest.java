@@ -82,7 +82,7 @@ class AwaMetricsTest {
                 Stream.of("no-quorum", "maintenance", "job-failed", "node-offline")
                         .map(code -> gauge(node, "awa.problem.severity", "code", code))
                         .toList());
-        assertEquals("UP", NodeHealth.of(node).status());
-        assertEquals(1, NodeHealth.of(node).details().get("online"));
+        assertEquals("UP", NodeHealth.of(node, false).status());
+        assertEquals(1, NodeHealth.of(node, false).details().get("online"));
     }
 }

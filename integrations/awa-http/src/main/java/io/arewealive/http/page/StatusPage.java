@@ -27,6 +27,7 @@ public final class StatusPage {
             "default-src 'none'; connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; style-src 'sha256-"
                     + hash(style) + "'; script-src 'sha256-" + hash(script) + "'";
     private final PastReader pastReader;
+    private final boolean showsFailures;
     private volatile Optional<Cached> cached = Optional.empty();
 
     /**
@@ -39,8 +40,13 @@ public final class StatusPage {
 
     private record Cached(ClusterStatus status, LocalState.Phase phase, boolean isStale, Rendered page) {}
 
-    /** Creates the status page of a node, given the node's events. */
-    public StatusPage(Events events) {
+    /**
+     * Creates the status page of a node, given the node's events.
+     *
+     * @param showsFailures whether the events include exception messages and program output
+     */
+    public StatusPage(Events events, boolean showsFailures) {
+        this.showsFailures = showsFailures;
         this.pastReader = new PastReader(events);
     }
 
@@ -79,7 +85,7 @@ public final class StatusPage {
         }
         main.addAll(new WorkTables(status).render());
         if (!past.events().isEmpty()) {
-            main.add(Overview.events(past.events()));
+            main.add(Overview.events(showsFailures ? past.events() : AnonymousEvents.of(past.events())));
         }
         Element body = new Element("body", isStale ? "stale" : "")
                 .set("data-max-age", Long.toString(LocalState.MAX_STATUS_AGE.toMillis()))

@@ -51,7 +51,8 @@ final class HttpPort {
         try {
             InetAddress address = InetAddress.getByName(bind);
             boolean isLocal = address.isLoopbackAddress();
-            StatusHandler endpoints = StatusHandler.of(context.awa());
+            // The port is either on loopback or requires a password.
+            StatusHandler endpoints = StatusHandler.withFailureMessages(context.awa());
             List<String> hosts = hosts();
             HttpProtocol protocol = isLocal
                     ? new HttpProtocol(new HostCheck(endpoints, hosts), socket -> socket)

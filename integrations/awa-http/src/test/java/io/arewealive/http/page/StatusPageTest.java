@@ -181,7 +181,7 @@ class StatusPageTest {
     }
 
     private static String html(ExampleCluster cluster, LocalState state) {
-        return new StatusPage(cluster.awa().events())
+        return new StatusPage(cluster.awa().events(), true)
                 .render(cluster.status(), state)
                 .html();
     }

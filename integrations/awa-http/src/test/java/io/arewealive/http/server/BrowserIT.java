@@ -168,7 +168,7 @@ class BrowserIT {
     }
 
     private ExampleCluster open(ExampleCluster cluster) throws IOException {
-        handler = StatusHandler.of(cluster.awa());
+        handler = StatusHandler.withFailureMessages(cluster.awa());
         server = new TestServer(Ports.free(), request -> handler.handle(request), ConnectionLimits.STANDARD);
         browser.errors();
         browser.open(server.port());
