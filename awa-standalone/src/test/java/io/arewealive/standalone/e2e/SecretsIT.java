@@ -32,6 +32,9 @@ class SecretsIT {
     /** A name that the main outputs contain. One without it was not captured. */
     private static final String NAME = "canary-node";
 
+    /** A password in a command, which {@code awa config show} displays and a bundle must not contain. */
+    private static final String IN_COMMAND = "typed-into-a-command";
+
     @TempDir
     Path home;
 
@@ -73,6 +76,7 @@ class SecretsIT {
                 "awa.services.db.port=1",
                 "awa.services.db.password=" + plant("password of a service"),
                 "awa.services.db.start=PGPASSWORD=${file:db-password} false",
+                "awa.services.db.stop=false -p" + IN_COMMAND,
                 "awa_password=" + plant("no setting"),
                 "password=" + plant("another program's"));
         mode("awa.properties", "rw-------");
@@ -121,6 +125,8 @@ class SecretsIT {
                 > 20);
         assertTrue(outputs.get("bundle").contains("RUNNABLE")
                 && outputs.get("bundle").contains("log/segment-"));
+        assertTrue(outputs.get("config show").contains(IN_COMMAND));
+        assertFalse(outputs.get("bundle").contains(IN_COMMAND));
         assertTrue(outputs.get("changes").contains("by operator ("), outputs.get("changes"));
         assertTrue(planted.size() >= 15, planted::toString);
         assertNothingRevealed();

@@ -52,8 +52,13 @@ record ActionPolicy(String cluster, ExecSettings settings, Supplier<List<PublicK
                 .filter(command -> command.id().equals(action))
                 .findFirst()
                 .map(command -> new PolicyDecision(Optional.of(job(command, environment)), ""))
-                .orElseGet(() -> PolicyDecision.refuse("refused: this node has no command \"" + action
-                        + "\" in awa.exec.commands, and awa.exec.mode is named"));
+                .orElseGet(() -> PolicyDecision.refuse("refused: this node has no " + describe(action)
+                        + " in awa.exec.commands, and awa.exec.mode is named"));
+    }
+
+    /** Quotes only a name, because a command line may contain a password, and refusals are stored and logged. */
+    private static String describe(String action) {
+        return action.matches("[\\w./-]*") ? "command \"" + action + "\"" : "such command";
     }
 
     private static ProgramCall job(NamedCommand command, Map<String, String> environment) {

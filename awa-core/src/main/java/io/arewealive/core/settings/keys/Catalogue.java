@@ -106,6 +106,12 @@ public final class Catalogue {
         return find(key).filter(spec -> spec.type().equals(ValueTypes.SHELL_COMMAND)).isPresent();
     }
 
+    /** Returns whether the value of a setting is a shell command, or the arguments or environment of a program. */
+    public static boolean isPartOfCommand(String key) {
+        String current = FormerNames.current(key);
+        return isCommand(key) || ExecKeys.ARGV.covers(current) || DriverKeys.ENVIRONMENT.covers(current);
+    }
+
     /** Returns the key that an environment variable sets. Single settings take precedence over families. */
     public static Optional<String> keyOfVariable(String variable) {
         return FAMILIES_LAST.stream()

@@ -129,6 +129,18 @@ class CheckPermissionsIT {
         assertEquals(runs, Files.exists(file));
     }
 
+    @ParameterizedTest
+    @CsvSource({"creat, no command \"creat\" in", "mysql -ps3cret, no such command in"})
+    void refusalQuotesANameButNoCommandLine(String command, String expected) {
+        var policy = new ActionPolicy("orders", new ExecSettings(ExecMode.NAMED, List.of()), List::of);
+        var batch = new CheckBatch("a", "n1", "operator", expiry, true, "{}", Optional.empty(), List.of(), List.of());
+
+        String refusal =
+                policy.decide(command, batch, Map.of(), Duration.ofMinutes(1)).refusal();
+
+        assertTrue(refusal.contains(expected), refusal);
+    }
+
     @Test
     void queryNeedsThePermissionToRunPrograms() throws Exception {
         start(ExecMode.NONE);

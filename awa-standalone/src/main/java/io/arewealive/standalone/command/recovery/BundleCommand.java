@@ -1,14 +1,15 @@
 package io.arewealive.standalone.command.recovery;
 
 import io.arewealive.config.ConfigException;
-import io.arewealive.config.Setting;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.jmx.Server;
 import io.arewealive.node.ChangesSince;
+import io.arewealive.show.Masking;
 import io.arewealive.standalone.bundle.Bundle;
 import io.arewealive.standalone.bundle.FileList;
 import io.arewealive.standalone.bundle.ServerLog;
+import io.arewealive.standalone.bundle.SettingsText;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
 import io.arewealive.standalone.cli.Shell;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Parameters;
                 + " tail of the log and more.",
         footer = {
             "",
-            "Secrets are masked. Review the file before you share it: it contains host names and" + " addresses."
+            "Secrets are masked, and commands are left out. Review the file before you share it: it contains host names"
+                    + " and addresses."
         })
 public final class BundleCommand implements Callable<Integer> {
 
@@ -104,14 +106,14 @@ public final class BundleCommand implements Callable<Integer> {
 
     /**
      * Returns a function that masks the secrets found in the local settings. If the settings are invalid, the function
-     * masks nothing. Text that comes from a server is still masked in that case, because the server masks its own
-     * output.
+     * masks only recognizable credentials. Text that comes from a server is still fully masked in that case, because
+     * the server masks its own output.
      */
     private UnaryOperator<String> masking() {
         try {
-            return serverOptions.settings(shell)::masked;
+            return serverOptions.settings(shell).masking()::apply;
         } catch (ConfigException e) {
-            return UnaryOperator.identity();
+            return Masking.CREDENTIALS::apply;
         }
     }
 
@@ -132,10 +134,10 @@ public final class BundleCommand implements Callable<Integer> {
         bundle.add("events-local.json", () -> ask(server -> events(server, EventStream.LOCAL)));
         bundle.add(
                 "settings-server.txt",
-                () -> ask(server -> settings(server.settings().effective())));
+                () -> ask(server -> SettingsText.of(server.settings().effective())));
         bundle.add(
                 "settings-here.txt",
-                () -> settings(serverOptions.settings(shell).settings()));
+                () -> SettingsText.of(serverOptions.settings(shell).settings()));
         bundle.add("threads.txt", () -> ask(Server::threads));
         bundle.add("log.txt", () -> pid.isPresent() ? ServerLog.tail(pid.getAsLong()) : "no server is running\n");
         bundle.add("files.txt", () -> FileList.of(data));
@@ -164,12 +166,6 @@ public final class BundleCommand implements Callable<Integer> {
                 .skip(Math.max(0, events.size() - MAX_ENTRIES))
                 .map(event -> JsonText.line(JsonText.object(Event.COLUMNS, event)))
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static String settings(List<Setting> settings) {
-        return settings.stream()
-                .map(setting -> setting.key() + "=" + setting.value() + "    # " + setting.origin())
-                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     private static String lines(List<String> lines) {
