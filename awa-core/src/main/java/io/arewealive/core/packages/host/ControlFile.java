@@ -146,8 +146,8 @@ public record ControlFile(
                     file
                             + " has a status= that queries the package's virtual IP address, so it also passes on a standby and blocks the package; query 127.0.0.1 instead");
         }
-        repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and " + name + "="
-                + all.get(name) + " applies; keep one line"));
+        repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and "
+ + (LINES.contains(name) ? "only one command" : name + "=" + all.get(name)) + " applies; keep one line"));
         return new ControlFile(all, doubts(file, all), notices, resources);
     }
 
