@@ -1,8 +1,8 @@
 package io.arewealive.core.packages;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.packages.host.StopSupervisor;
 import io.arewealive.core.process.guard.GuardEndpoint;
+import io.arewealive.core.process.guard.StopSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

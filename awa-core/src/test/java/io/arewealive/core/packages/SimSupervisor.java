@@ -1,7 +1,7 @@
 package io.arewealive.core.packages;
 
-import io.arewealive.core.packages.host.StopSupervisor;
 import io.arewealive.core.packages.records.Presence;
+import io.arewealive.core.process.guard.StopSupervisor;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

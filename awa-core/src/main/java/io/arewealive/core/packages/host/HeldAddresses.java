@@ -3,6 +3,7 @@ package io.arewealive.core.packages.host;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.packages.records.ServiceAddress;
 import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.process.guard.StopSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

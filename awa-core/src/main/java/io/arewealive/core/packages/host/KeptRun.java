@@ -2,6 +2,7 @@ package io.arewealive.core.packages.host;
 
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
+import io.arewealive.core.process.guard.StopSupervisor;
 import io.arewealive.exec.Execution;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.packages.records.PackageDefinition;
+import io.arewealive.core.process.guard.StopSupervisor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -10,6 +10,7 @@ import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.process.ShellText;
+import io.arewealive.core.process.guard.StopSupervisor;
 import io.arewealive.exec.Execution;
 import io.arewealive.exec.Execution.ExecutionOutcome;
 import java.io.IOException;

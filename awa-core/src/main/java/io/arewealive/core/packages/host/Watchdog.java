@@ -6,6 +6,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.packages.agents.WatchdogDevice;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.guard.ShellFinder;
+import io.arewealive.core.process.guard.StopSupervisor;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-/** Notifies other nodes through a separate shell process when this process exits. */
+/** Separate shell processes that stop work and notify other nodes when this process exits. */
 @NullMarked
 package io.arewealive.core.process.guard;
 

@@ -11,6 +11,7 @@ import io.arewealive.core.packages.agents.Resources;
 import io.arewealive.core.packages.records.PackageVariables;
 import io.arewealive.core.packages.rules.ResourceState;
 import io.arewealive.core.process.ToolPrograms;
+import io.arewealive.core.process.guard.StopSupervisor;
 import io.arewealive.exec.Execution;
 import io.arewealive.testkit.MarkerAgent;
 import java.io.IOException;

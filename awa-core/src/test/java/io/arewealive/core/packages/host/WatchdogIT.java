@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.packages.agents.WatchdogDevice;
 import io.arewealive.core.process.ToolPrograms;
+import io.arewealive.core.process.guard.StopSupervisor;
 import io.arewealive.testkit.Processes;
 import io.arewealive.testkit.StandInWatchdog;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.process.Hostile;
 import io.arewealive.core.process.ProgramCall;
 import io.arewealive.core.process.ProgramRunner;
+import io.arewealive.core.process.guard.StopSupervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

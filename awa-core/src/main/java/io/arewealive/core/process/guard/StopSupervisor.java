@@ -1,13 +1,10 @@
-package io.arewealive.core.packages.host;
+package io.arewealive.core.process.guard;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.process.guard.CrashNotifier;
-import io.arewealive.core.process.guard.GuardEndpoint;
-import io.arewealive.core.process.guard.ShellFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,22 +40,22 @@ public final class StopSupervisor implements AutoCloseable {
     private static final Duration EXIT_GRACE = Duration.ofMillis(200);
 
     /** The name of the file with the supervisor's process id. */
-    static final String PID = "pid";
+    public static final String PID = "pid";
     /**
      * The name of a marker file that a new server process creates. The marker tells the previous process's supervisor
      * not to retry failed stops, because the new process takes over these packages.
      */
-    static final String SUCCESSOR_MARK = "next";
+    public static final String SUCCESSOR_MARK = "next";
 
     /**
      * The file name extension of the file that holds the postponed deadline of a stop. The deadline is a value of
      * /proc/uptime, in hundredths of a second.
      */
-    static final String EXTENSION = "extension";
+    public static final String EXTENSION = "extension";
 
     /**
      * The file name extension of the file that holds the time at which a run's systemd units are killed. The extension
-     * must not be {@code deadline}: the {@link Watchdog} uses the same directory, and resets the host when the time in
+     * must not be {@code deadline}: the watchdog uses the same directory, and resets the host when the time in
      * any {@code deadline} file has passed.
      */
     private static final String KILL_TIME = "kill-at";
@@ -106,7 +103,7 @@ public final class StopSupervisor implements AutoCloseable {
     /**
      * The runs on this node that must stop before a given run.
      *
-     * @param first the {@link PackageToken#started} file of each of these runs
+     * @param first the {@code start} file of each of these runs
      * @param limit how long the stop waits for these runs
      */
     public record Order(List<Path> first, Duration limit) {
@@ -194,7 +191,7 @@ public final class StopSupervisor implements AutoCloseable {
     }
 
     /** Returns the time since the host booted, in hundredths of a second. */
-    static long uptime() throws IOException {
+    public static long uptime() throws IOException {
         String seconds = Files.readString(UPTIME, US_ASCII).split(" ", -1)[0];
         return Math.round(Double.parseDouble(seconds) * HUNDREDTHS);
     }

@@ -1,4 +1,4 @@
-package io.arewealive.core.packages.host;
+package io.arewealive.core.process.guard;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.awaitility.Awaitility.await;
@@ -8,9 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.base.thread.Threads;
-import io.arewealive.core.process.guard.CrashNotifier;
-import io.arewealive.core.process.guard.GuardEndpoint;
-import io.arewealive.core.process.guard.ShellFinder;
 import io.arewealive.testkit.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
