@@ -45,7 +45,7 @@ public final class StopSupervisor implements AutoCloseable {
      * The name of a marker file that a new server process creates. The marker tells the previous process's supervisor
      * not to retry failed stops, because the new process takes over these packages.
      */
-    public static final String SUCCESSOR_MARK = "next";
+    static final String SUCCESSOR_MARK = "next";
 
     /**
      * The file name extension of the file that holds the postponed deadline of a stop. The deadline is a value of
