@@ -233,7 +233,9 @@ public enum ProblemCode {
     /** The cluster has a quorum, but completes no writes. */
     WRITES_STALLED,
     /** The key-value store or the lease table is close to its limit. */
-    KV_NEARLY_FULL;
+    KV_NEARLY_FULL,
+    /** The leader has not started a script hook, because the hook's program may still be running. */
+    HOOK_BLOCKED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

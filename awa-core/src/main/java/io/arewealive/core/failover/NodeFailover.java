@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.hook.SupervisedScript;
 import io.arewealive.core.failover.jobs.JobController;
 import io.arewealive.core.failover.jobs.JobRecords;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
@@ -23,6 +24,7 @@ import io.arewealive.core.failover.lock.NodeLocks;
 import io.arewealive.core.failover.lock.SkippedLocks;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.ClusterLock;
@@ -169,6 +171,7 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
         if (started) {
             submit(() -> elections.processEnded(exitProofDigest));
             submit(() -> schedules.processEnded(exitProofDigest));
+            leaderships.processEnded(exitProofDigest);
         }
     }
 
@@ -228,6 +231,16 @@ public final class NodeFailover implements CurrentFailover, LeadershipController
     @Override
     public Registration addHook(String name, String leadership, Driver hook) {
         return leaderships.addHook(name, leadership, hook);
+    }
+
+    /** Adds a script hook, which stays registered until the node closes. */
+    public void addScriptHook(String name, String leadership, SupervisedScript script, Wording wording) {
+        leaderships.addScriptHook(
+                name,
+                leadership,
+                script,
+                () -> timing.apply(context.snapshot().get()).configured(),
+                wording);
     }
 
     @Override

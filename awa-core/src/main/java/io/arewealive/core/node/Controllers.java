@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.raft.IncarnationHistory;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.failover.NodeFailover;
 import io.arewealive.core.failover.hook.ScriptDriver;
+import io.arewealive.core.failover.hook.SupervisedScript;
 import io.arewealive.core.failover.lease.CpuLimit;
 import io.arewealive.core.fleet.check.CheckPasswords;
 import io.arewealive.core.fleet.check.CheckService;
@@ -22,6 +23,7 @@ import io.arewealive.core.node.api.CoreMonitoring;
 import io.arewealive.core.node.settings.LeaseTimes;
 import io.arewealive.core.packages.PackageController;
 import io.arewealive.core.process.NodeExec;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.StartupWait;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.CheckSettings;
@@ -40,6 +42,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -153,10 +156,10 @@ final class Controllers {
      * Starts the configured work: the candidacy for the leadership {@code master}, the failover packages and the hooks
      * (drivers).
      *
-     * @param markerDirectory the directory for the stop supervisor's marker files
+     * @param markerDirectory returns the directory for the marker files of the stop supervisor with a given name
      * @param starts the startups of this node that its data directory has recorded
      */
-    void start(Path markerDirectory, IncarnationHistory starts) {
+    void start(Function<String, Path> markerDirectory, IncarnationHistory starts, Wording wording) {
         if (config.setting("awa.master").filter("true"::equals).isPresent()
                 && !config.identity().witness()) {
             failover.leadership(LeadershipStatus.MASTER);
@@ -166,14 +169,16 @@ final class Controllers {
             packages = Optional.of(closing.add(new PackageController(
                     threads,
                     PackageSettings.of(config),
-                    markerDirectory,
+                    markerDirectory.apply("packages"),
                     failover.leaderships(),
                     exec,
                     context,
                     starts.numbers()::contains,
                     () -> leases.fenceDelay(context.snapshot().get()))));
         }
-        DriverSettings.of(config).stream().filter(hook -> !hook.isUnavailable()).forEach(this::addDriver);
+        DriverSettings.of(config).stream()
+                .filter(hook -> !hook.isUnavailable())
+                .forEach(hook -> addDriver(hook, markerDirectory.apply("hook-" + hook.name()), wording));
     }
 
     static boolean runsPackages(AwaConfig config) {
@@ -188,12 +193,15 @@ final class Controllers {
         return problems;
     }
 
-    private void addDriver(DriverSettings settings) {
+    private void addDriver(DriverSettings settings, Path markerDirectory, Wording wording) {
         Driver driver = settings.create();
         if (driver instanceof ScriptDriver script) {
             script.setExecutor(exec);
+            var supervised = new SupervisedScript(threads, settings.name(), script, markerDirectory);
+            failover.addScriptHook(settings.name(), settings.leadership(), supervised, wording);
+        } else {
+            failover.addHook(settings.name(), settings.leadership(), driver); // stays registered until the node closes
         }
-        failover.addHook(settings.name(), settings.leadership(), driver); // stays registered until the node closes
     }
 
     /** Notifies the components of a new snapshot. Called from the loop only; returns immediately. */

@@ -197,7 +197,10 @@ final class NodeAssembly {
         env.plan()
                 .resource(TestHooks.class)
                 .ifPresent(hooks -> hooks.attach(running.loop(), running::loopFailed, controllers.failover()));
-        controllers.start(markerDirectory(data), data.identity().starts());
+        controllers.start(
+                name -> markerDirectory(data, name),
+                data.identity().starts(),
+                new Wording(env.wording().style(), true));
         env.receiver().onExitNotice(secret -> controllers.processEnded(CrashNotifier.digestOf(secret)));
         env.closeSequence().add(managementInterfaces::closeBeforeStop);
         managementInterfaces.open(
@@ -258,13 +261,13 @@ final class NodeAssembly {
         return opened.keys().map(present -> new KeyRenewal(present, requests, nodes));
     }
 
-    /** Returns the directory for the stop supervisor's marker files. */
-    private Path markerDirectory(DataDirectory data) {
+    /** Returns the directory for a stop supervisor's marker files. */
+    private Path markerDirectory(DataDirectory data, String name) {
         return data.path()
-                .map(directory -> directory.resolve("run").resolve("packages"))
+                .map(directory -> directory.resolve("run").resolve(name))
                 .orElseGet(() -> Path.of(
                         System.getProperty("java.io.tmpdir"),
-                        "awa-packages-" + data.identity().node()));
+                        "awa-" + name + "-" + data.identity().node()));
     }
 
     private static LogDisk disk(LogStats files) {

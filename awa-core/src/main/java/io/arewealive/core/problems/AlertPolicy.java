@@ -146,7 +146,8 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
             case NOT_ADMITTED, STORE_FAILED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NODE, EventFamily.LOCAL);
             case CLUSTER_OUTAGE -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NODE, EventFamily.NONE);
             case LEADER_TASK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
-            case HOOK_NOT_STOPPED -> new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, EventFamily.NONE);
+            case HOOK_NOT_STOPPED, HOOK_BLOCKED ->
+                new AlertPolicy(Source.NODE, Hold.NONE, Mute.NEVER, EventFamily.NONE);
             case UNKNOWN,
                     STATUS_INCOMPLETE,
                     THREAD_FAILED,

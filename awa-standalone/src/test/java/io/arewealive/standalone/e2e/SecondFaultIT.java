@@ -237,19 +237,22 @@ class SecondFaultIT {
         Files.writeString(holder.directory().resolve("start-waits"), "");
         Files.writeString(calls, "");
         pauseUntilLeaseEnds();
-        await().atMost(LaunchedServer.LONGEST)
-                .untilAsserted(() -> assertEquals("stop\nstart\n", Files.readString(calls)));
+        await().atMost(LaunchedServer.LONGEST).untilAsserted(() -> assertEquals("stop\nstart\n", hookCalls(calls)));
 
         pauseUntilLeaseEnds();
 
         await().atMost(LaunchedServer.LONGEST)
-                .untilAsserted(() -> assertEquals("stop\nstart\nstop\nstart\n", Files.readString(calls)));
+                .untilAsserted(() -> assertEquals("stop\nstart\nstop\nstart\n", hookCalls(calls)));
         Files.writeString(holder.directory().resolve("stop-fails"), "");
         holder.stop();
-        assertEquals(
-                "stop\nstart\n".repeat(2) + "stop\n", Files.readString(calls).replaceAll("(stop\n)+$", "stop\n"));
+        assertEquals("stop\nstart\n".repeat(2) + "stop\n", hookCalls(calls));
         await().atMost(LaunchedServer.LONGEST)
                 .until(() -> events("critical.*driver proxy on db-3: it could not be stopped") == 1);
+    }
+
+    /** Counts consecutive stops once, because both the stop supervisor and the server may run the command. */
+    private static String hookCalls(Path file) throws IOException {
+        return Files.readString(file).replaceAll("(stop\n)+", "stop\n");
     }
 
     private static void pauseUntilLeaseEnds() throws Exception {

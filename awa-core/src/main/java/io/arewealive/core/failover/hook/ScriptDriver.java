@@ -4,6 +4,9 @@ import io.arewealive.core.base.values.Units;
 import io.arewealive.core.process.ExitDescriptions;
 import io.arewealive.core.process.NodeExec;
 import io.arewealive.core.process.ProgramCall;
+import io.arewealive.core.process.ScriptForm;
+import io.arewealive.core.process.ShellText;
+import io.arewealive.core.process.guard.ProgramText;
 import io.arewealive.core.settings.types.ListText;
 import io.arewealive.exec.Execution;
 import io.arewealive.failover.Driver;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Runs one program when this node becomes the leader, and another when it loses the leadership. Both receive the
@@ -96,7 +100,15 @@ public final class ScriptDriver implements Driver {
 
     @Override
     public void start(Takeover takeover) throws Exception {
-        run("start", script.start(), takeover, true);
+        start(takeover, List.of());
+    }
+
+    /** Runs the start program through a wrapper, which receives the program and its arguments. */
+    void start(Takeover takeover, List<String> wrapper) throws Exception {
+        if (!wrapper.isEmpty()) {
+            ScriptForm.check(script.start().get(0)); // the executor checks only the wrapper
+        }
+        run("start", Stream.concat(wrapper.stream(), script.start().stream()).toList(), takeover, true);
     }
 
     @Override
@@ -113,10 +125,33 @@ public final class ScriptDriver implements Driver {
         return script.timeout().plus(KILL_TIMEOUT);
     }
 
-    private void run(String what, List<String> argv, Takeover takeover, boolean stays) throws Exception {
+    Duration commandTimeout() {
+        return script.timeout();
+    }
+
+    /** Returns a shell command without line breaks that does the same as {@link #stop}, from any directory. */
+    String stopCommandLine(Takeover takeover) {
+        Path directory = script.directory().orElse(Path.of("")).toAbsolutePath();
+        var line = new StringBuilder("cd " + ShellText.quoted(directory.toString()) + " || exit; ");
+        environment(takeover).forEach((variable, value) -> {
+            if (ProgramText.isShellName(variable)) {
+                line.append("export " + variable + "=" + ShellText.quoted(value) + "; ");
+            }
+        });
+        line.append("exec");
+        script.stop().forEach(word -> line.append(' ').append(ShellText.quoted(word)));
+        return "awa_nl=$(printf '\\n.'); " + line.toString().replace("\n", "'\"${awa_nl%.}\"'");
+    }
+
+    private Map<String, String> environment(Takeover takeover) {
         Map<String, String> all = new TreeMap<>(script.environment());
         all.putAll(takeover.environment());
-        var job = new ProgramCall(argv, Optional.empty(), script.directory(), all, script.timeout(), stays);
+        return all;
+    }
+
+    private void run(String what, List<String> argv, Takeover takeover, boolean stays) throws Exception {
+        var job = new ProgramCall(
+                argv, Optional.empty(), script.directory(), environment(takeover), script.timeout(), stays);
         Execution execution = exec.orElseThrow().run("driver " + name + ": " + what, job);
         if (!execution.isDone()) {
             throw new IOException(what + " " + ExitDescriptions.describe(execution));

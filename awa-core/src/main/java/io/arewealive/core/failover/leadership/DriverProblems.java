@@ -1,5 +1,8 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.core.failover.leadership.rules.HookRecord;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.DriverRun;
 import io.arewealive.failover.DriverStatus;
 import io.arewealive.failover.DriverStatus.DriverState;
@@ -57,6 +60,45 @@ final class DriverProblems {
                         RemoteHookSession.NOT_POLLING,
                         "run awa driver there again"))
                 : of(driver, true);
+    }
+
+    /** Returns the problem of a leader's script hook whose record names another node, or cannot be read. */
+    static Problem waitsForStop(
+            String hook, Optional<HookRecord> record, String key, boolean isOverdue, Wording wording) {
+        String node = record.map(HookRecord::name).orElse("the previous leader");
+        return blocked(
+                hook,
+                isOverdue,
+                "it does not start until it has stopped on " + node,
+                "wait, or fix its stop command on " + node + "; if its program is certainly not running there,"
+                        + " release the hook: " + wording.name(Remedies.deleteRecord(key)));
+    }
+
+    /** Returns the problem of a leader's script hook whose stop supervisor is still stopping an earlier start. */
+    static Problem waitsForSupervisor(String hook, boolean isOverdue) {
+        return blocked(
+                hook,
+                isOverdue,
+                "it does not start until its stop supervisor on this node has finished an earlier stop",
+                "wait; if the supervisor hangs, kill the process named \"awa-hook " + hook + "\"");
+    }
+
+    /** Returns the problem of a leader's script hook whose record cannot be written. */
+    static Problem notRecorded(String hook, String why) {
+        return blocked(
+                hook,
+                true,
+                "it does not start until the cluster has recorded the start" + (why.isEmpty() ? "" : ": " + why),
+                "resolve the problem that blocks writes; the write is retried automatically");
+    }
+
+    private static Problem blocked(String hook, boolean isOverdue, String message, String remedy) {
+        return new Problem(
+                ProblemCode.HOOK_BLOCKED,
+                isOverdue ? Severity.CRITICAL : Severity.INFO,
+                "driver " + hook,
+                message,
+                remedy);
     }
 
     private static boolean isStop(DriverStatus driver) {

@@ -3,6 +3,7 @@ package io.arewealive.core.failover.leadership;
 import io.arewealive.core.base.thread.ForeignText;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.hook.SupervisedScript;
 import io.arewealive.core.process.guard.CrashNotifier;
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.Driver;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +39,7 @@ final class Drivers {
     private final LeadershipController controller;
     private final Threads threads;
     private final ControllerContext context;
-    private final Map<String, DriverRun> localDrivers = new ConcurrentSkipListMap<>();
+    private final Map<String, LocalHook> localDrivers = new ConcurrentSkipListMap<>();
     private final Map<String, RemoteHookSession> attended = new ConcurrentSkipListMap<>();
 
     /** The leaderships in which this node participates only on behalf of drivers. */
@@ -63,6 +65,15 @@ final class Drivers {
     }
 
     Registration add(String name, String leadership, Driver driver) {
+        return add(name, leadership, driver, (part, run) -> new DriverListener(run));
+    }
+
+    void addScript(String name, String leadership, SupervisedScript script, ScriptHook.Surroundings node) {
+        add(name, leadership, script, (part, run) -> new ScriptHook(threads, context, part, run, script, node));
+    }
+
+    private Registration add(
+            String name, String leadership, Driver driver, BiFunction<Participation, DriverRun, LocalHook> listener) {
         Participation part = partIn(leadership);
         var run = new DriverRun(
                 name,
@@ -74,21 +85,27 @@ final class Drivers {
                 pause -> {
                     controller.resign(leadership, pause);
                     return true;
-                },
-                ForeignText::masked);
-        Optional.ofNullable(localDrivers.put(name, run)).ifPresent(this::remove);
+},
+ ForeignText::masked);
+        LocalHook hook = listener.apply(part, run);
+        Optional.ofNullable(localDrivers.put(name, hook)).ifPresent(this::remove);
+
         controller.extendHandover(leadership, driver.timeout());
-        part.addListener(new DriverListener(run));
+        part.addListener(hook);
         return () -> {
-            if (localDrivers.remove(name, run)) {
-                remove(run);
+            if (localDrivers.remove(name, hook)) {
+                remove(hook);
             }
         };
     }
 
-    private void remove(DriverRun run) {
-        run.close();
-        leave(run.status().leadership(), new DriverListener(run));
+    private void remove(LocalHook hook) {
+        hook.close();
+        leave(hook.run().status().leadership(), hook);
+    }
+
+    void processEnded(String exitProofDigest) {
+        localDrivers.values().forEach(hook -> hook.processEnded(exitProofDigest));
     }
 
     /** Returns the existing participation, or a new one that only serves drivers. */
@@ -177,7 +194,7 @@ final class Drivers {
             return List.of();
         }
         return Stream.concat(
-                        localDrivers.values().stream().map(DriverRun::status),
+                        localDrivers.values().stream().map(hook -> hook.run().status()),
                         attended.values().stream().map(RemoteHookSession::status))
                 .sorted(Comparator.comparing(DriverStatus::name))
                 .toList();
@@ -186,8 +203,9 @@ final class Drivers {
     /** Returns the problems of all drivers. */
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
-        for (DriverRun run : localDrivers.values()) {
-            DriverProblems.of(run).ifPresent(problems::add);
+        for (LocalHook hook : localDrivers.values()) {
+            DriverProblems.of(hook.run()).ifPresent(problems::add);
+            hook.waitProblem().ifPresent(problems::add);
         }
         for (RemoteHookSession session : attended.values()) {
             DriverProblems.of(session).ifPresent(problems::add);
@@ -197,7 +215,7 @@ final class Drivers {
 
     /** Stops all drivers in this process concurrently. */
     void close() {
-        localDrivers.values().forEach(run -> run.tell(Optional.empty()));
-        localDrivers.values().forEach(DriverRun::close);
+        localDrivers.values().forEach(hook -> hook.leadershipChanging(0, Optional.empty()));
+        localDrivers.values().forEach(LocalHook::close);
     }
 }

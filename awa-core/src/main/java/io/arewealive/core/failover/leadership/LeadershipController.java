@@ -4,6 +4,7 @@ import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.base.thread.CallbackPool;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
+import io.arewealive.core.failover.hook.SupervisedScript;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipState;
 import io.arewealive.core.failover.leadership.rules.KeptLease;
@@ -12,6 +13,7 @@ import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.LeaseLosses;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.records.RecordSnapshot;
+import io.arewealive.core.remedy.Wording;
 import io.arewealive.failover.Attendance;
 import io.arewealive.failover.Driver;
 import io.arewealive.failover.DriverStatus;
@@ -243,6 +245,24 @@ public final class LeadershipController {
         Objects.requireNonNull(driver, "driver");
         begin(name);
         return drivers.add(name, leadership, driver);
+    }
+
+    /**
+     * Adds a script hook, which starts only after it has stopped on the previous leader.
+     *
+     * @param lease returns the configured lease
+     */
+    public void addScriptHook(
+            String name, String leadership, SupervisedScript script, Supplier<Duration> lease, Wording wording) {
+        begin(name);
+        var node = new ScriptHook.Surroundings(
+                lease, () -> Successors.of(context.snapshot().get(), leadershipStates), wording);
+        drivers.addScript(name, leadership, script, node);
+    }
+
+    /** Passes an exit proof to the hooks. */
+    public void processEnded(String exitProofDigest) {
+        drivers.processEnded(exitProofDigest);
     }
 
     public Attendance pollRemoteHook(DriverStatus status, Duration stop, Duration wait) throws InterruptedException {

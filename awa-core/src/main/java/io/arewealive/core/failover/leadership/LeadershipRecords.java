@@ -2,11 +2,13 @@ package io.arewealive.core.failover.leadership;
 
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.failover.leadership.rules.Candidate;
+import io.arewealive.core.failover.leadership.rules.HookRecord;
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.records.RecordType;
 import io.arewealive.node.NodeId;
+import java.time.Duration;
 
-/** The record types of leaderships and their candidates. */
+/** The record types of leaderships, their candidates and their script hooks. */
 final class LeadershipRecords {
 
     /**
@@ -57,6 +59,21 @@ final class LeadershipRecords {
                     fields.text("formerFailure", ""),
                     fields.flag("failureSettled", false),
                     fields.texts("hooks")));
+
+    /** The node on which the program of each script hook may be running, keyed by {@code LEADERSHIP/HOOK}. */
+    static final RecordType<HookRecord> HOOKS = RecordType.in(
+            "hook/",
+            (hook, fields) -> fields.put("node", hook.node())
+                    .put("name", hook.name())
+                    .put("token", hook.token())
+                    .put("stopLimitMillis", hook.stopLimit().toMillis())
+                    .putIfSet("seal", hook.exitProofDigest()),
+            fields -> new HookRecord(
+                    fields.node("node"),
+                    fields.text("name"),
+                    fields.number("token"),
+                    Duration.ofMillis(fields.number("stopLimitMillis")),
+                    fields.text("seal", "")));
 
     private LeadershipRecords() {}
 

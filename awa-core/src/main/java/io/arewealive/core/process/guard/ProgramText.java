@@ -31,6 +31,11 @@ public final class ProgramText {
 
     private ProgramText() {}
 
+    /** Returns whether a shell can set a variable with this name. */
+    public static boolean isShellName(String name) {
+        return SHELL_NAME.matcher(name).matches();
+    }
+
     /**
      * Sets the command of a builder, and adds variables to its environment.
      *
@@ -85,7 +90,7 @@ public final class ProgramText {
             String name = variable.getKey();
             if (passes(name) && passes(variable.getValue())) {
                 environment.put(name, variable.getValue());
-            } else if (SHELL_NAME.matcher(name).matches()) {
+            } else if (isShellName(name)) {
                 environment.put(name, escaped(variable.getValue()));
                 script.append(decoding(name, name));
             } else {

@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * Controls the stop supervisor, a separate shell process that stops this server's packages. The supervisor stops
- * packages on request, when its permission to run them expires, and when this process exits.
+ * packages on request, when its permission to run them expires, and when this process exits. Each script
+ * hook has a separate supervisor, which treats the hook as its only package.
  *
  * <p>The supervisor proves to other nodes that all packages are stopped by sending a secret, which can be used only
  * once. A supervisor that has sent its secret or has been killed must be replaced. Thread-safe.
@@ -71,29 +72,35 @@ public final class StopSupervisor implements AutoCloseable {
     private List<GuardEndpoint> successors = List.of();
     private volatile boolean hasExpired;
 
+    /** Starts a supervisor for failover packages. */
+    public StopSupervisor(Threads threads, Path directory, String here) throws IOException {
+        this(threads, "packages", directory, here);
+    }
+
     /**
      * Starts the supervisor's shell.
      *
+     * @param work what the supervisor stops, as shown in the process list and the log
      * @param directory an existing directory that no other supervisor uses
      * @param here the prefix that distinguishes this server's package processes from all others on this host, including
      *     those of other clusters
      * @throws IOException if the host has no suitable shell
      */
-    public StopSupervisor(Threads threads, Path directory, String here) throws IOException {
+    public StopSupervisor(Threads threads, String work, Path directory, String here) throws IOException {
         this.directory = directory;
         this.here = here;
         if (!Files.isReadable(UPTIME)) {
-            throw new IOException("failover packages require " + UPTIME + "; mount /proc");
+            throw new IOException("the stop supervisor requires " + UPTIME + "; mount /proc");
         }
         this.process = ShellFinder.ofDefaultPath()
                 .inheritingEnvironment()
                 .start(
-                        "awa-packages of " + threads.node(),
+                        "awa-" + work + " of " + threads.node(),
                         StopSupervisor.class,
                         "stop-supervisor.sh",
                         directory.toString(),
                         ProcessBuilder.Redirect.PIPE);
-        threads.single("awa-stop-replies-" + threads.node(), () -> listen(threads.node()))
+        threads.single("awa-stop-replies-" + threads.node(), () -> listen(threads.node(), work))
                 .start();
         Files.writeString(directory.resolve(PID), process.pid() + "", US_ASCII);
         Files.deleteIfExists(directory.resolve(SUCCESSOR_MARK));
@@ -386,14 +393,15 @@ public final class StopSupervisor implements AutoCloseable {
         pipe.flush();
     }
 
-    private void listen(String node) {
+    private void listen(String node, String work) {
         try (BufferedReader lines = process.inputReader(UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals("expired")) {
                     hasExpired = true;
                     LOG.warn(
-                            "node={} stops its packages, because a lease was not renewed in time; the status names the cause if it persists",
-                            node);
+                            "node={} stops its {}, because a lease was not renewed in time; the status names the cause if it persists",
+                            node,
+                            work);
                 }
                 String[] words = line.split(" ", -1);
                 boolean stopped = words[0].equals("stopped") && words.length > 2;

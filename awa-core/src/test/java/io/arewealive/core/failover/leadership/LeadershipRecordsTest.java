@@ -10,6 +10,7 @@ class LeadershipRecordsTest {
     void formatsAreThoseOfReleasedVersions() {
         StoredTexts.assertUnchanged("leader", LeadershipRecords.HOLDERS);
         StoredTexts.assertUnchanged("candidate", LeadershipRecords.CANDIDATES);
+        StoredTexts.assertUnchanged("hook", LeadershipRecords.HOOKS);
 
         StoredTexts.assertUnchanged("lock", LockRecords.LOCKS);
     }
