@@ -110,8 +110,9 @@ spec:
                   fieldPath: status.podIP
             - name: AWA_DISCOVERY_KEYS
               value: database
+            # A subdirectory, because AWA cannot remove the permissions of other users from the volume, which belongs to root.
             - name: AWA_DATA
-              value: /var/lib/awa
+              value: /var/lib/awa/data
           volumeMounts:
             - name: tmp
               mountPath: /tmp
