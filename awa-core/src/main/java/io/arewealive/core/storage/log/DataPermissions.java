@@ -43,8 +43,8 @@ public final class DataPermissions {
             excludeOthers(directory);
         } catch (IOException e) {
             LOG.warn(
-                    "other users of this host can access the data directory: {}; set awa.data to a directory that"
-                            + " belongs to this user, such as a new subdirectory",
+                    "other users of this host can access the data directory: {}; make this user its owner, or stop"
+                            + " this node, move its files to a private directory, and set awa.data to that directory",
                     e.getMessage());
         }
     }
