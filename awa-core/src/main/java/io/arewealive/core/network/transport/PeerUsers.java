@@ -55,8 +55,9 @@ public record PeerUsers(Optional<Long> user) {
             if (!owner.equals(user) && owner.get() != ROOT) {
                 throw new OtherUserException(owner.get(), user.get());
             }
-        } else if (TcpTable.find(own.getPort(), entry -> entry.connects(own, peer) && entry.isEstablished())
-                .isEmpty()) {
+        } else if (TcpTable.find(peer.getPort(), isPeer).isPresent()
+                || TcpTable.find(own.getPort(), entry -> entry.connects(own, peer) && entry.isEstablished())
+                        .isEmpty()) {
             // Only an open connection without a local peer has an unknown owner, as from Windows to WSL.
             throw new SocketException("the peer has closed the connection");
         }

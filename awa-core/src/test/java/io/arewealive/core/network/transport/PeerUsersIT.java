@@ -12,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,28 @@ class PeerUsersIT {
                 try (client) {
                     client.setSoLinger(isReset, 0);
                     client.getOutputStream().write(1);
+                }
+
+                await().atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() ->
+                                assertThrows(SocketException.class, () -> usersOf(server).check(accepted, false)));
+            }
+        }
+    }
+
+    /** The end of the stream waits behind the unread bytes, so this side of the connection is still established. */
+    @Test
+    void refusesAPeerThatHasClosedTheConnectionWithUnsentBytes() throws IOException {
+        try (var server = new ServerSocket(0, 1, LOOPBACK)) {
+            SocketChannel client = SocketChannel.open(server.getLocalSocketAddress());
+            try (Socket accepted = server.accept()) {
+                try (client) {
+                    client.configureBlocking(false);
+                    ByteBuffer bytes = ByteBuffer.allocate(1 << 16);
+                    int written;
+                    do {
+                        written = client.write(bytes.clear());
+                    } while (written > 0);
                 }
 
                 await().atMost(Duration.ofMinutes(1))
