@@ -25,16 +25,16 @@ public record PropertyLine(String key, String value, int number) {
     /**
      * Returns the properties of a file in their order.
      *
-     * @param hasCommentsInValues whether comments and empty lines are also skipped within a continued line
+     * @param isLenient whether a continued line may be followed by spaces, comments and empty lines, as in Commons Configuration
      */
-    public static List<PropertyLine> parse(String file, boolean hasCommentsInValues) {
+    public static List<PropertyLine> parse(String file, boolean isLenient) {
         List<PropertyLine> properties = new ArrayList<>();
-        List<String> lines = file.lines().map(String::trim).toList();
+        List<String> lines = file.lines().map(line -> isLenient ? line.trim() : line.stripLeading()).toList();
         var joined = new StringBuilder();
         int first = 0;
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1);
-            if (isComment(line) && (first == 0 || hasCommentsInValues)) {
+            if (isComment(line) && (first == 0 || isLenient)) {
                 continue;
             }
             first = first == 0 ? number : first;
@@ -95,7 +95,7 @@ public record PropertyLine(String key, String value, int number) {
     }
 
     private static PropertyLine split(String line, int number) {
-        Matcher property = PROPERTY.matcher(line.trim());
+        Matcher property = PROPERTY.matcher(line);
         if (!property.matches()) {
             throw new AssertionError("the pattern matches every line");
         }

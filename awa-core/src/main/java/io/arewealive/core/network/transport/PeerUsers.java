@@ -30,7 +30,7 @@ public record PeerUsers(Optional<Long> user) {
 
     /** Admits the owner of a file. Admits everyone if the system does not show the owners of connections. */
     public static PeerUsers ofOwner(Path file) throws IOException {
-        return TcpTable.exists()
+        return TcpTable.listsSockets()
                 ? new PeerUsers(Optional.of(Integer.toUnsignedLong((Integer) Files.getAttribute(file, "unix:uid"))))
                 : ANY;
     }
@@ -49,13 +49,18 @@ public record PeerUsers(Optional<Long> user) {
         var own = new InetSocketAddress(socket.getLocalAddress(), socket.getLocalPort());
         var peer = new InetSocketAddress(socket.getInetAddress(), socket.getPort());
         Predicate<TcpTable.Entry> isPeer = entry -> entry.connects(peer, own) || (isDialled && entry.listensAt(peer));
-        Optional<Long> owner = TcpTable.find(peer.getPort(), isPeer.and(entry -> entry.user().isPresent()))
-                .flatMap(TcpTable.Entry::user);
+        Predicate<TcpTable.Entry> isOwnedPeer = isPeer.and(entry -> entry.user().isPresent());
+        Optional<TcpTable.Entry> found = TcpTable.find(peer.getPort(), isOwnedPeer);
+        if (found.isEmpty()) {
+            // The kernel can skip an entry while other sockets change.
+            found = TcpTable.find(peer.getPort(), isPeer);
+        }
+        Optional<Long> owner = found.flatMap(TcpTable.Entry::user);
         if (owner.isPresent()) {
             if (!owner.equals(user) && owner.get() != ROOT) {
                 throw new OtherUserException(owner.get(), user.get());
             }
-        } else if (TcpTable.find(peer.getPort(), isPeer).isPresent()
+        } else if (found.isPresent()
                 || TcpTable.find(own.getPort(), entry -> entry.connects(own, peer) && entry.isEstablished())
                         .isEmpty()) {
             // Only an open connection without a local peer has an unknown owner, as from Windows to WSL.

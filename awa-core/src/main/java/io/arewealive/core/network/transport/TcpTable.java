@@ -58,17 +58,22 @@ public final class TcpTable {
         }
     }
 
-    /** Returns true if this system has the tables. */
-    public static boolean exists() {
-        return TABLES.stream().anyMatch(Files::isReadable);
+    /** Returns true if the tables list any socket. Some sandboxes have tables that are always empty. */
+    static boolean listsSockets() throws IOException {
+        return find(line -> line.contains(":"), entry -> true).isPresent();
     }
 
     /** Returns the first matching socket that has this port on either side. */
     public static Optional<Entry> find(int port, Predicate<Entry> wanted) throws IOException {
         String column = String.format(Locale.ROOT, ":%04X ", port);
+        return find(line -> line.contains(column), wanted);
+    }
+
+    /** Parses only the candidate lines, because a busy host has tens of thousands of sockets. */
+    private static Optional<Entry> find(Predicate<String> isCandidate, Predicate<Entry> wanted) throws IOException {
         for (Path table : TABLES.stream().filter(Files::isReadable).toList()) {
             try (Stream<String> lines = Files.lines(table)) {
-                Optional<Entry> found = lines.filter(line -> line.contains(column))
+                Optional<Entry> found = lines.filter(isCandidate)
                         .map(Entry::parse)
                         .filter(wanted)
                         .findFirst();

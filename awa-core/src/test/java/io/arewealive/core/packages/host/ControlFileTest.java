@@ -95,6 +95,11 @@ class ControlFileTest {
     }
 
     @Test
+    void escapedSpaceAtTheEndOfALineDoesNotContinueIt() throws IOException {
+        assertEquals("5", read("fence = a \\ \nstop_timeout = 5").properties().get("stop_timeout"));
+    }
+
+    @Test
     void longCommandWithAnUnclosedQuoteIsKept() throws IOException {
         String command = "\"" + "a ".repeat(30_000) + "a";
 
