@@ -101,8 +101,9 @@ final class Durability {
         assertTrue(
                 !raft.membership().usesDatabase() || satisfies(history, Membership.DATABASE, hasVoted),
                 "a leader without the stored vote of the database");
-        if (raft.term() > history.leaderTerm) {
-            history.leaderTerm = raft.term();
+        // A restored database has also forgotten its term, so it can elect a leader in an earlier one.
+        if (raft.term() > history.leaderTerm || lacksConfirmed()) {
+            history.leaderTerm = Math.max(history.leaderTerm, raft.term());
             require(host.stored.holds(history.commit, history.commitTerm), "a leader lacks committed entries");
         }
     }
