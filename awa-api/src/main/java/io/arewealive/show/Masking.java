@@ -24,8 +24,7 @@ public final class Masking {
     /** The maximum length of a secret that may be an ordinary word, if it consists only of letters. */
     private static final int MAX_WORD_LENGTH = 11;
 
-    private static final String PARAMETER =
-            "[\\w.%-]{0,64}(?:password|passwd|pwd|secret|token|key|signature|sig)\\d?=";
+    private static final String PARAMETER = "[\\w.%-]{0,64}(?:password|passwd|pwd|secret|token|key|signature|sig)\\d?=";
 
     /** The patterns of credentials, in the order of their use. Group 1 is the text before the credential. */
     private static final List<Pattern> POSITIONS = Stream.of(

@@ -101,7 +101,7 @@ final class ManagedChannel implements FrameLink {
             TcpTransport tcp =
                     new TcpTransport(listener, threads, policy, options.keys(), routes, viewMode, peers::unreachable);
             tcp.setForOneUser(options.keys().isEmpty() && !options.isInsecure());
-peers.setOwnAddresses(tcp::isSelf);
+            peers.setOwnAddresses(tcp::isSelf);
             peers.setConnectedAddresses(tcp::isConnectedTo);
             List<PeerAddress> configured =
                     options.peers().stream().map(PeerAddress::parse).toList();

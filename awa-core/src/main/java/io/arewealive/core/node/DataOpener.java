@@ -1,6 +1,5 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.storage.log.DataPermissions;
 import io.arewealive.StartException;
 import io.arewealive.core.base.thread.AsyncLogger;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
@@ -10,6 +9,7 @@ import io.arewealive.core.consensus.discovery.LogOutline;
 import io.arewealive.core.settings.AwaConfig;
 import io.arewealive.core.settings.DefaultDirectory;
 import io.arewealive.core.storage.log.DataDirectory;
+import io.arewealive.core.storage.log.DataPermissions;
 import io.arewealive.core.storage.log.Disk;
 import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LogOptions;
@@ -54,7 +54,7 @@ record DataOpener(AwaConfig config, UnaryOperator<Disk> disks, LongSupplier nano
                 .flatMap(DatabaseCheck::content);
         DataDirectory data = open();
         DefaultDirectory.of(config).ifPresent(DefaultDirectory::hideFromGit);
-DefaultDirectory.of(config).map(DefaultDirectory::former).ifPresent(DataPermissions::restrict);
+        DefaultDirectory.of(config).map(DefaultDirectory::former).ifPresent(DataPermissions::restrict);
         Optional<UUID> registered = table.flatMap(DiscoveryView::cluster).map(ClusterEntry::clusterId);
         Optional<UUID> own = data.identity().clusterId();
         if (replaceable.isEmpty() || registered.isEmpty() || own.isEmpty()) {

@@ -170,7 +170,9 @@ final class NodeResources {
                 config.start().join().stream().map(HostPort::toString).toList(),
                 machineSetup.timing(),
                 ChannelOptions.Transport.TCP,
-                HostChannels.of(env.plan()), keys, config.security().insecure());
+                HostChannels.of(env.plan()),
+                keys,
+                config.security().insecure());
         JGroupsChannel opened =
                 JGroupsChannel.create(replacements.channelOptions().apply(options), env.random(), threads);
         replacements.onChannel().accept(data.identity().node(), opened);

@@ -1,15 +1,12 @@
 package io.arewealive.core.senders;
 
-import java.util.regex.Pattern;
-import java.util.List;
 import io.arewealive.core.security.OwnAddress;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.URLName;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**

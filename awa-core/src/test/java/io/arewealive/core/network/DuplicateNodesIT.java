@@ -33,7 +33,8 @@ class DuplicateNodesIT {
                     twin.timing(),
                     ChannelOptions.Transport.SHARED_LOOPBACK,
                     twin.hostChannel(),
-                    twin.keys(), twin.isInsecure()));
+                    twin.keys(),
+                    twin.isInsecure()));
             all.open(2);
 
             await().atMost(SOON).until(() -> !all.received(2).duplicateNodes().isEmpty());

@@ -167,6 +167,8 @@ public final class TestChannels implements AutoCloseable {
                 options.peers(),
                 timing,
                 options.transport(),
-                hostChannel, options.keys(), options.isInsecure());
+                hostChannel,
+                options.keys(),
+                options.isInsecure());
     }
 }

@@ -48,14 +48,16 @@ class JobOutageIT {
                     }
                 });
             }
-            await().atMost(LONGEST).until(() -> all.get(0).jobs().runNow("report").isDone());
+            await().atMost(LONGEST)
+                    .until(() -> all.get(0).jobs().runNow("report").isDone());
             await().atMost(LONGEST).until(() -> !steps.isEmpty());
 
             POSTGRES.server().kill();
             await().during(OUTAGE).atMost(LONGEST).untilAsserted(() -> all.forEach(JobOutageIT::assertReady));
             assertFalse(all.get(0).status().quorum());
             POSTGRES.server().startServer();
-            await().atMost(LONGEST).until(() -> all.stream().allMatch(awa -> awa.status().quorum()));
+            await().atMost(LONGEST)
+                    .until(() -> all.stream().allMatch(awa -> awa.status().quorum()));
             mayFinish.countDown();
 
             await().atMost(LONGEST).until(() -> steps.size() > 1);

@@ -1,6 +1,5 @@
 package io.arewealive.core.node;
 
-import io.arewealive.core.network.transport.PeerUsers;
 import static io.arewealive.core.node.TestCluster.awaiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.core.consensus.step.StatusCodec;
 import io.arewealive.core.network.Outsider;
 import io.arewealive.core.network.setup.ChannelOptions.Transport;
+import io.arewealive.core.network.transport.PeerUsers;
 import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;

@@ -23,9 +23,8 @@ class RedisStartsTest {
     private final Daemon a = new Daemon(cluster, "a", cluster.n1.host)
             .withRole("master", "cache")
             .with(it -> it.isRedis = true);
-    private final Daemon b = new Daemon(cluster, "b", cluster.n2.host)
-            .withRole("slave", "cache")
-            .with(it -> it.isRedis = true);
+    private final Daemon b =
+            new Daemon(cluster, "b", cluster.n2.host).withRole("slave", "cache").with(it -> it.isRedis = true);
 
     private void monitor() {
         a.on(cluster.n1);

@@ -21,12 +21,10 @@ class RepeatedDemotionsTest {
 
     private final Scenario cluster = new Scenario();
     private final Operator operator = new Operator(cluster);
-    private final Daemon a = new Daemon(cluster, "a", cluster.n1.host)
-            .withRole("master", "shop")
-            .withDefaultCommands();
-    private final Daemon b = new Daemon(cluster, "b", cluster.n2.host)
-            .withRole("slave", "shop")
-            .every(3_600);
+    private final Daemon a =
+            new Daemon(cluster, "a", cluster.n1.host).withRole("master", "shop").withDefaultCommands();
+    private final Daemon b =
+            new Daemon(cluster, "b", cluster.n2.host).withRole("slave", "shop").every(3_600);
 
     private void replacePrimary() {
         a.state = PRIMARY;

@@ -1,10 +1,9 @@
 package io.arewealive.core.senders;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.arewealive.core.security.OwnAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.security.OwnAddress;
 import io.arewealive.core.settings.ReceiverSettings;
 import io.arewealive.testkit.RefusingSmtp;
 import io.arewealive.testkit.Statuses;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the greeting and the disconnect against a mail server on loopback. */
 class SmtpConnectionIT {
@@ -44,7 +43,10 @@ class SmtpConnectionIT {
 
         String address = greeting.replaceFirst("^\\[(?:IPv6:)?(.*)]$", "$1");
         assertTrue(
-                OwnAddress.all().isEmpty() ? greeting.equals("localhost") : OwnAddress.all().contains(address), greeting);
+                OwnAddress.all().isEmpty()
+                        ? greeting.equals("localhost")
+                        : OwnAddress.all().contains(address),
+                greeting);
     }
 
     private String greetingOf(String hostName) throws Exception {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.arewealive.core.base.values.PropertyLine;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,8 @@ class BackslashesTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"grep '\\bready' f", "rm -rf my\\ site", "printf 'a\\n'", "echo \\\"a\\\"", "sed 's/a/\\u&/' f"})
+    @ValueSource(
+            strings = {"grep '\\bready' f", "rm -rf my\\ site", "printf 'a\\n'", "echo \\\"a\\\"", "sed 's/a/\\u&/' f"})
     void commandReachesTheShellAsTyped(String command) {
         assertEquals(Optional.of(command), find(COMMAND + " = " + command, COMMAND));
         assertEquals(Optional.of(command), find("export AWA_SERVICES_WEB_COMMAND=" + command, COMMAND));
@@ -34,7 +34,8 @@ class BackslashesTest {
     @Test
     void doubledBackslashUnicodeEscapeAndContinuedLineKeepTheirMeaning() {
         assertEquals(
-                Optional.of("grep a\\.\u00fc  f"), find(COMMAND + "=grep a\\\\.\\u00fc \\\r\n# why\r\n\\u0020f \\", COMMAND));
+                Optional.of("grep a\\.\u00fc  f"),
+                find(COMMAND + "=grep a\\\\.\\u00fc \\\r\n# why\r\n\\u0020f \\", COMMAND));
     }
 
     @Test
@@ -59,6 +60,8 @@ class BackslashesTest {
     }
 
     private Optional<String> find(String line, String key) {
-        return new ConfigFixture(directory).file("awa.properties", "awa.services.web.probe=command", line).find(key);
+        return new ConfigFixture(directory)
+                .file("awa.properties", "awa.services.web.probe=command", line)
+                .find(key);
     }
 }

@@ -129,7 +129,9 @@ class CommonsConfigurationTest {
         for (String variable : List.of("${peers}", "${alias}")) {
             use(map(Map.of("port", "7802", "peers", peers, "alias", "${peers}", "awa.join", variable)));
 
-            assertEquals(List.of("127.0.0.1:7801", "127.0.0.1:7802"), ListText.split(fixture.find("awa.join").orElseThrow()));
+            assertEquals(
+                    List.of("127.0.0.1:7801", "127.0.0.1:7802"),
+                    ListText.split(fixture.find("awa.join").orElseThrow()));
         }
     }
 

@@ -1,17 +1,14 @@
 package io.arewealive.core.settings;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.config.ConfigException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,10 +32,11 @@ class OversizedSettingsTest {
     void refusesSettingsThatEachReferTenTimesToThePreviousOne(String first) {
         var file = new StringBuilder("awa.workers.w0.command=" + first + "\n");
         for (int i = 1; i < 30; i++) {
-            file.append("awa.workers.w" + i + ".command=" + ("${awa.workers.w" + (i - 1) + ".command}").repeat(10) + "\n");
+            file.append(
+                    "awa.workers.w" + i + ".command=" + ("${awa.workers.w" + (i - 1) + ".command}").repeat(10) + "\n");
         }
-        
-assertRefused("awa.properties", file.toString(), "use fewer references");
+
+        assertRefused("awa.properties", file.toString(), "use fewer references");
     }
 
     static Stream<String> longCommands() {
@@ -48,13 +46,19 @@ assertRefused("awa.properties", file.toString(), "use fewer references");
     @ParameterizedTest
     @MethodSource("longCommands")
     void readsALongCommand(String command) {
-        var fixture = new ConfigFixture(directory).file("awa.properties", "awa.services.web.probe=tcp", "awa.services.web.port=80", START + "=" + command);
+        var fixture = new ConfigFixture(directory)
+                .file(
+                        "awa.properties",
+                        "awa.services.web.probe=tcp",
+                        "awa.services.web.port=80",
+                        START + "=" + command);
 
         assertEquals(List.of(), fixture.problems());
-        assertEquals(Optional.of(command), fixture.find(START)); }
+        assertEquals(Optional.of(command), fixture.find(START));
+    }
 
     private void assertRefused(String name, String content, String cause) {
-var refused = assertThrows(ConfigException.class, new ConfigFixture(directory).file(name, content)::load);
+        var refused = assertThrows(ConfigException.class, new ConfigFixture(directory).file(name, content)::load);
 
         assertTrue(String.valueOf(refused.getMessage()).contains(cause), refused::getMessage);
     }

@@ -175,7 +175,8 @@ final class SimFleet implements Background {
         RegistrySnapshot records = RegistrySnapshot.of(process.context.records().snapshot());
         boolean isRepair = Optional.ofNullable(records.actions().get(id))
                 .flatMap(StoredRecord::record)
-                .filter(action -> action.options().isRepair() && action.order().counterpart().isEmpty())
+                .filter(action -> action.options().isRepair()
+                        && action.order().counterpart().isEmpty())
                 .isPresent();
         if (isRepair && begunRepairs.add(id)) {
             world.require(latestProbes.get(daemon.key()).contains(true), "repair without evidence", daemon);

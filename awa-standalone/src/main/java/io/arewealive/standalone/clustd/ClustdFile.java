@@ -1,9 +1,5 @@
 package io.arewealive.standalone.clustd;
 
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.failover.hook.ScriptDriver.Script;
 import java.io.ByteArrayInputStream;
@@ -17,6 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -36,7 +36,7 @@ public record ClustdFile(Path path) {
     private static final int MAX_MEBIBYTES = 3;
 
     private static final int MAX_DEPTH = 100;
-private static final String ENV = "script.env.";
+    private static final String ENV = "script.env.";
     private static final Set<String> MAPS = Set.of("script", "script.env");
     private static final Set<String> KNOWN =
             Set.of("script.start", "script.stop", "script.shell", "script.cwd", "script.env");

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks whether this machine can reach its peers, and whether the peers can reach this machine. */
 final class PeersCheck {
@@ -118,7 +117,12 @@ final class PeersCheck {
 
     private static boolean isConnectedFrom(List<InetAddress> addresses, int port) {
         try {
-            return TcpTable.find(port, entry -> entry.isEstablished() && entry.local().getPort() == port && addresses.contains(entry.remote().getAddress())).isPresent();
+            return TcpTable.find(
+                            port,
+                            entry -> entry.isEstablished()
+                                    && entry.local().getPort() == port
+                                    && addresses.contains(entry.remote().getAddress()))
+                    .isPresent();
         } catch (IOException e) {
             return false;
         }

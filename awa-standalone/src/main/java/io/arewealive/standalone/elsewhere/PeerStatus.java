@@ -1,12 +1,12 @@
 package io.arewealive.standalone.elsewhere;
 
-import java.io.IOException;
 import io.arewealive.core.network.transport.PeerUsers;
 import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.security.ClusterKeys;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.standalone.system.Installation;
 import io.arewealive.status.ClusterStatus;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -23,13 +23,13 @@ public final class PeerStatus {
 
     private final KnownNodes known;
     private final Path data;
-private final String startCommand;
+    private final String startCommand;
 
     /** Creates an instance for the cluster that the server of the directory belonged to. */
     public PeerStatus(KnownNodes known, Path data) {
         this.startCommand = Installation.startCommand(data);
         this.known = known;
-this.data = data;
+        this.data = data;
     }
 
     /**

@@ -109,7 +109,8 @@ class ClustdFileTest {
 
     @Test
     void refusesDeepNesting() {
-        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> read("[".repeat(30_000))).getMessage());
+        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> read("[".repeat(30_000)))
+                .getMessage());
 
         assertTrue(message.contains("nested more than 100 levels"), message);
     }

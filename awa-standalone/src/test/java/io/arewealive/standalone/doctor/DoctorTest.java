@@ -2,12 +2,9 @@ package io.arewealive.standalone.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.arewealive.core.security.KeyStatus;
 import io.arewealive.standalone.doctor.Finding.Level;
-import java.net.InetAddress;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,8 +101,6 @@ class DoctorTest {
                         .map(text -> text.substring(text.indexOf("-", text.indexOf("until") + 12) + 5))
                         .toList());
     }
-
-    
 
     @Test
     void measuresDiskAndLeavesNoFile(@TempDir Path directory) throws Exception {

@@ -32,8 +32,7 @@ class ModulePathIT {
     private static final String OWN = "awa-api,awa-core,awa-jmx,awa-snmp,awa-http";
     private static final String REQUIRED = "jgroups,parsson,jakarta.json-api,slf4j-api,snmp4j,httpcore5";
     private static final Path CONFIGURED = Path.of("src/test/resources/modular-configured");
-    private static final String COMMONS =
-            "commons-(configuration2|lang3|text|logging|io)-.*";
+    private static final String COMMONS = "commons-(configuration2|lang3|text|logging|io)-.*";
 
     @TempDir
     Path home;

@@ -1,9 +1,9 @@
 package io.arewealive.standalone.e2e;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,7 +24,8 @@ class OtherUsersIT {
     private static final String SERVICE = "daemon";
     private static final String OTHER_USER = "nobody";
     private static final String INSECURE = "-Dawa.security.insecure=true";
-    private static final List<String> AS_SERVICE = List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups");
+    private static final List<String> AS_SERVICE =
+            List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups");
 
     @Test
     @Tag("long")
@@ -63,13 +64,21 @@ class OtherUsersIT {
             owner.start("--first").awaitServing();
             guest.startBy(AS_SERVICE, "--join", owner.address(), INSECURE);
             awaitRefusal(owner);
-            assertEquals(1, owner.awa("node", "list").out().lines().filter(line -> line.contains("db-")).count());
-            assertNotEquals(0, as(home, OTHER_USER, "cat", owner.data() + "/identity").code());
+            assertEquals(
+                    1,
+                    owner.awa("node", "list")
+                            .out()
+                            .lines()
+                            .filter(line -> line.contains("db-"))
+                            .count());
+            assertNotEquals(
+                    0, as(home, OTHER_USER, "cat", owner.data() + "/identity").code());
 
             owner.kill9();
             owner.start(INSECURE).awaitServing();
             guest.awaitServing();
-            await().atMost(LaunchedServer.LONGEST).until(() -> guest.runInOwnProcess("kv", "set", "a", "b").code() == 0);
+            await().atMost(LaunchedServer.LONGEST)
+                    .until(() -> guest.runInOwnProcess("kv", "set", "a", "b").code() == 0);
         }
     }
 
@@ -89,7 +98,8 @@ class OtherUsersIT {
 
     private static void awaitRefusal(LaunchedServer server) {
         await().atMost(LaunchedServer.LONGEST).until(() -> server.log().contains("another user: "));
-        await().atMost(LaunchedServer.LONGEST).until(() -> server.awa("status").out().contains("awa.security.insecure"));
+        await().atMost(LaunchedServer.LONGEST)
+                .until(() -> server.awa("status").out().contains("awa.security.insecure"));
     }
 
     private static void openToOtherUsers(Path home) throws IOException {
@@ -141,8 +151,7 @@ class OtherUsersIT {
     }
 
     private static void startAsService(LaunchedServer server, String... options) {
-        server.startBy(AS_SERVICE, options)
-                .awaitServing();
+        server.startBy(AS_SERVICE, options).awaitServing();
     }
 
     private static void giveToService(Path file) throws IOException {

@@ -211,8 +211,7 @@ class SharedDiskIT {
     }
 
     private void configure(int host) throws IOException {
-        Files.writeString(
-                hosts.directory(host).resolve("awa.properties"), """
+        Files.writeString(hosts.directory(host).resolve("awa.properties"), """
                 awa.node.name=n%d
                 awa.node.host=%s
                 awa.node.port=7800
@@ -224,7 +223,8 @@ class SharedDiskIT {
                 awa.packages.fence=%3$s/fence.conf
                 awa.packages.watchdog=%3$s/watchdog-%1$d
                 %4$s
-                """.formatted(host, Namespaces.address(host), home, LEASE));
+                """.formatted(
+                        host, Namespaces.address(host), home, LEASE));
     }
 
     private void writeFenceFile(IntFunction<String> agent) throws IOException {

@@ -1,10 +1,10 @@
 package io.arewealive.standalone.elsewhere;
 
-import io.arewealive.core.network.transport.PeerUsers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.StatusCodec;
+import io.arewealive.core.network.transport.PeerUsers;
 import io.arewealive.core.network.transport.StatusClient;
 import io.arewealive.core.storage.log.KnownNodes;
 import io.arewealive.node.Lifetime;

@@ -100,7 +100,8 @@ public final class WindowsAcl {
             return Optional.empty();
         }
         try {
-            return Optional.of(path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(account.get()));
+            return Optional.of(
+                    path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(account.get()));
         } catch (IOException e) {
             return Optional.empty();
         }

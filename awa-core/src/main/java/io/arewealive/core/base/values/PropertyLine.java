@@ -29,7 +29,9 @@ public record PropertyLine(String key, String value, int number) {
      */
     public static List<PropertyLine> parse(String file, boolean isLenient) {
         List<PropertyLine> properties = new ArrayList<>();
-        List<String> lines = file.lines().map(line -> isLenient ? line.trim() : line.stripLeading()).toList();
+        List<String> lines = file.lines()
+                .map(line -> isLenient ? line.trim() : line.stripLeading())
+                .toList();
         var joined = new StringBuilder();
         int first = 0;
         for (int number = 1; number <= lines.size(); number++) {
@@ -78,7 +80,9 @@ public record PropertyLine(String key, String value, int number) {
                         throw new IllegalArgumentException(
                                 "a backslash followed by u starts a Unicode escape; write a literal backslash twice");
                     default ->
-                        sequence.length() == 1 ? sequence : Character.toString(Integer.parseInt(sequence.substring(1), 16));
+                        sequence.length() == 1
+                                ? sequence
+                                : Character.toString(Integer.parseInt(sequence.substring(1), 16));
                 });
     }
 

@@ -85,8 +85,8 @@ final class Drivers {
                 pause -> {
                     controller.resign(leadership, pause);
                     return true;
-},
- ForeignText::masked);
+                },
+                ForeignText::masked);
         LocalHook hook = listener.apply(part, run);
         Optional.ofNullable(localDrivers.put(name, hook)).ifPresent(this::remove);
 

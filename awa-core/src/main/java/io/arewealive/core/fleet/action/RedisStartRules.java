@@ -36,8 +36,8 @@ public record RedisStartRules(ActionsSnapshot cluster) {
      */
     public Step before(Step start, String key) {
         return startRefusal(key)
-                .map(refusal -> Step.failed(refusal.reason() + "; switch to a replica, as the status describes; "
-                        + OVERRIDE))
+                .map(refusal ->
+                        Step.failed(refusal.reason() + "; switch to a replica, as the status describes; " + OVERRIDE))
                 .<Step>map(failure -> new Step.Observe((found, nanos) -> found.serves() ? start : failure))
                 .orElse(start);
     }

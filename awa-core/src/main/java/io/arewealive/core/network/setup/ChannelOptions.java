@@ -37,7 +37,8 @@ public record ChannelOptions(
         ChannelTiming timing,
         Transport transport,
         Optional<Object> hostChannel,
-        Optional<ClusterKeys> keys, boolean isInsecure) {
+        Optional<ClusterKeys> keys,
+        boolean isInsecure) {
 
     /** The default port. */
     public static final int DEFAULT_PORT = 7800;
@@ -110,7 +111,9 @@ public record ChannelOptions(
                 List.of(),
                 ChannelTiming.DEFAULT,
                 Transport.TCP,
-                Optional.empty(), Optional.empty(), false);
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     /** Returns a copy with another node id. */
@@ -125,7 +128,9 @@ public record ChannelOptions(
                 peers,
                 timing,
                 transport,
-                hostChannel, keys, isInsecure);
+                hostChannel,
+                keys,
+                isInsecure);
     }
 
     /** Returns a copy with another address to listen on. */
@@ -140,7 +145,9 @@ public record ChannelOptions(
                 peers,
                 timing,
                 transport,
-                hostChannel, keys, isInsecure);
+                hostChannel,
+                keys,
+                isInsecure);
     }
 
     /** Returns a copy with other initial peers. */
@@ -155,7 +162,9 @@ public record ChannelOptions(
                 newPeers,
                 timing,
                 transport,
-                hostChannel, keys, isInsecure);
+                hostChannel,
+                keys,
+                isInsecure);
     }
 
     /** Returns a copy with another transport. */
@@ -170,7 +179,9 @@ public record ChannelOptions(
                 peers,
                 timing,
                 newTransport,
-                hostChannel, keys, isInsecure);
+                hostChannel,
+                keys,
+                isInsecure);
     }
 
     private static void requirePort(int port) {

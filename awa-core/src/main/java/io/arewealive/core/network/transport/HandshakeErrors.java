@@ -65,7 +65,7 @@ public final class HandshakeErrors {
             }
             if (each instanceof StatusRequest.OtherVersionException
                     || each instanceof JGroupsVersions.OtherVersionException
-|| each instanceof PeerUsers.OtherUserException) {
+                    || each instanceof PeerUsers.OtherUserException) {
                 return Optional.of(String.valueOf(each.getMessage()));
             }
             if (isAbandoned(each)) {

@@ -112,7 +112,8 @@ final class NodeConnection {
      *
      * @param socket a new socket; the caller closes it if this method fails
      */
-    static NodeConnection dial(Socket socket, IpAddress to, IpAddress self, DialOptions options, PeerUsers users) throws IOException {
+    static NodeConnection dial(Socket socket, IpAddress to, IpAddress self, DialOptions options, PeerUsers users)
+            throws IOException {
         var destination = new InetSocketAddress(to.getIpAddress(), to.getPort());
         socket.bind(new InetSocketAddress(options.from(), 0));
         socket.connect(destination, options.connectTimeoutMillis());
@@ -120,7 +121,7 @@ final class NodeConnection {
             throw new IOException("no process listens at " + to + "; the socket connected to itself");
         }
         users.check(socket, true);
-socket.setSoTimeout(options.readTimeoutMillis().getAsInt());
+        socket.setSoTimeout(options.readTimeoutMillis().getAsInt());
         if (socket instanceof SSLSocket tlsSocket && options.keys().isPresent()) {
             tlsSocket.startHandshake();
             options.keys().get().check(tlsSocket.getSession());

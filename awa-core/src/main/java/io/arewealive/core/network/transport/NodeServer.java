@@ -81,7 +81,8 @@ final class NodeServer {
             int firstPort,
             int lastPort,
             @Nullable InetAddress advertised,
-            int advertisedPort, boolean isForOneUser) {}
+            int advertisedPort,
+            boolean isForOneUser) {}
 
     /** Receives packets and connection events. */
     interface Uplink {
@@ -277,7 +278,7 @@ final class NodeServer {
         NodeConnection caller =
                 NodeConnection.accept(checked, rules.timeoutMillis().getAsInt());
         if (caller.isNode()) {
- peerUsers.check(checked, false);
+            peerUsers.check(checked, false);
             NodeConnection kept = activate(caller);
             if (caller.equals(kept) && !isMember(caller)) {
                 makeRoomFor(caller);

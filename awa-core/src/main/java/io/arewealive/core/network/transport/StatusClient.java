@@ -27,7 +27,7 @@ public final class StatusClient {
 
     private final Optional<ClusterKeys> keys;
     private final PeerUsers users;
-private final Duration timeout;
+    private final Duration timeout;
 
     /**
      * Creates a client.
@@ -37,7 +37,7 @@ private final Duration timeout;
      * @param patience the connect timeout, and the timeout for each read of the response
      */
     public StatusClient(Optional<ClusterKeys> keys, PeerUsers users, Duration patience) {
-this.users = users;
+        this.users = users;
         this.keys = keys;
         this.timeout = patience;
     }
@@ -69,7 +69,7 @@ this.users = users;
         try (Socket socket = keys.isPresent() ? keys.get().client() : new Socket()) {
             int millis = (int) timeout.toMillis();
             socket.connect(place, millis);
-users.check(socket, true);
+            users.check(socket, true);
             socket.setSoTimeout(millis);
             socket.setTcpNoDelay(true);
             socket.getOutputStream().write(StatusRequest.encodeRequest(clusterId));

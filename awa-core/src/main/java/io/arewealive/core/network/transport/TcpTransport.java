@@ -107,7 +107,7 @@ public final class TcpTransport extends TP
 
     private volatile Optional<NodeServer> server = Optional.empty();
     private volatile boolean closing;
-private volatile boolean isForOneUser;
+    private volatile boolean isForOneUser;
     private volatile boolean isSenior = true;
 
     public TcpTransport(

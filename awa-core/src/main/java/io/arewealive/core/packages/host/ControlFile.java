@@ -1,8 +1,7 @@
 package io.arewealive.core.packages.host;
 
-import java.util.HashSet;
-import io.arewealive.core.base.values.PropertyLine;
 import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.base.values.PropertyLine;
 import io.arewealive.core.packages.agents.Resource;
 import io.arewealive.core.packages.agents.Resources;
 import io.arewealive.core.packages.records.PackageVariables;
@@ -10,22 +9,19 @@ import io.arewealive.core.process.ShellText;
 import io.arewealive.core.settings.types.UsualForms;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A properties file that defines a package by shell commands or resources, as an alternative to a control script.
@@ -129,9 +125,8 @@ public record ControlFile(
         }
         for (var each : all.entrySet()) {
             if (each.getValue().contains("\n")) {
-                throw new IOException(
-                        file + " contains " + each.getKey()
-                                + "= with a line break; write a literal backslash twice, or move the commands to a script");
+                throw new IOException(file + " contains " + each.getKey()
+                        + "= with a line break; write a literal backslash twice, or move the commands to a script");
             }
         }
         if (List.of("true", ":", "/bin/true", "exit 0").contains(all.getOrDefault("stop", ""))) {
@@ -147,7 +142,8 @@ public record ControlFile(
                             + " has a status= that queries the package's virtual IP address, so it also passes on a standby and blocks the package; query 127.0.0.1 instead");
         }
         repeated.forEach(name -> notices.add(file + " contains " + name + "= more than once, and "
- + (LINES.contains(name) ? "only one command" : name + "=" + all.get(name)) + " applies; keep one line"));
+                + (LINES.contains(name) ? "only one command" : name + "=" + all.get(name))
+                + " applies; keep one line"));
         return new ControlFile(all, doubts(file, all), notices, resources);
     }
 
@@ -205,8 +201,9 @@ public record ControlFile(
                     repeated.add(lower);
                 }
                 if (lower.equals(key) || !spellings.contains(lower)) {
-                    String value =
-                            LINES.contains(lower) ? PropertyLine.command(line.value()) : PropertyLine.text(line.value());
+                    String value = LINES.contains(lower)
+                            ? PropertyLine.command(line.value())
+                            : PropertyLine.text(line.value());
                     all.put(lower, value.strip());
                 }
                 spellings.add(key);
@@ -231,8 +228,6 @@ public record ControlFile(
         return doubts;
     }
 
-    
-
     /** Returns the notices and the doubts. Each names the file and a remedy. */
     public List<String> warnings() {
         return Stream.concat(notices.stream(), new TreeMap<>(doubts).values().stream())
@@ -244,8 +239,6 @@ public record ControlFile(
         Matcher quoted = QUOTED.matcher(line);
         return quoted.matches() && !new File(quoted.group(2)).exists();
     }
-
-    
 
     /**
      * Returns the shell command for a property. For {@code status}, exit code 3 is mapped to

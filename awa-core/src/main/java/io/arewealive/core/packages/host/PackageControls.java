@@ -89,8 +89,8 @@ public final class PackageControls {
                     : definition.nodes().contains(threads.node());
             return new Found(Optional.empty(), isExpected ? refusal : defect, Optional.empty());
         }
-        PackageControl control = script.<PackageControl>map(each ->
-                        each.resources().isEmpty() ? each : new ResourceControl(each, definition, inspections))
+        PackageControl control = script.<PackageControl>map(
+                        each -> each.resources().isEmpty() ? each : new ResourceControl(each, definition, inspections))
                 .orElseGet(() -> new AddressOnlyControl(name));
         boolean isFenceCalled = settings.fenceFile().isEmpty() && !definition.watchdog();
         return new Found(

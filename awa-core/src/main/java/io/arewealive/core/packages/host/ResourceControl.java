@@ -394,9 +394,7 @@ record ResourceControl(ControlScript script, PackageDefinition definition, Map<R
                             + ShellText.quoted(run.resourceFile(resources().indexOf(resource))
                                     .toString()) + "; ";
             Execution execution = shell(
-                    script.exports(run) + file + resource.prelude() + resource.command(call, ""),
-                    call.limit(),
-                    action);
+                    script.exports(run) + file + resource.prelude() + resource.command(call, ""), call.limit(), action);
             left = left.minus(execution.took());
             if (action != ResourceAction.MONITOR) {
                 log(execution.out() + "\n" + execution.err());

@@ -103,7 +103,9 @@ public final class Catalogue {
 
     /** Returns whether the value of a setting is a shell command. */
     public static boolean isCommand(String key) {
-        return find(key).filter(spec -> spec.type().equals(ValueTypes.SHELL_COMMAND)).isPresent();
+        return find(key)
+                .filter(spec -> spec.type().equals(ValueTypes.SHELL_COMMAND))
+                .isPresent();
     }
 
     /** Returns whether the value of a setting is a shell command, or the arguments or environment of a program. */

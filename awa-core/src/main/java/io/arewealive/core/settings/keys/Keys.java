@@ -225,7 +225,7 @@ public final class Keys {
                     "awa.security.insecure",
                     ValueTypes.flag(),
                     "Whether this node, without the cluster's keys, admits other users of its host and may listen on"
- + " non-loopback addresses. The status reports when a node listens on such an address.")
+                            + " non-loopback addresses. The status reports when a node listens on such an address.")
             .defaultsTo("false");
 
     public static final KeySpec<Boolean> ALLOW_READABLE = KeySpec.of(

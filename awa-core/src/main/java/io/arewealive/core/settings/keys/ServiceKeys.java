@@ -152,7 +152,8 @@ public final class ServiceKeys {
                     ValueTypes.choice(CommandScope.class),
                     "Whether the service's commands affect only the host on which they run (local), or"
                             + " work from any node (anywhere).")
-            .documentedDefault("local if the host is or was the host of a node, or if a command is systemctl or service");
+            .documentedDefault(
+                    "local if the host is or was the host of a node, or if a command is systemctl or service");
     static final KeySpec<String> PACKAGE = KeySpec.of(
             SERVICES + "NAME.package",
             ValueTypes.name(),

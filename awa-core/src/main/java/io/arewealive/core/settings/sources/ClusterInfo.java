@@ -1,6 +1,5 @@
 package io.arewealive.core.settings.sources;
 
-import java.math.BigDecimal;
 import io.arewealive.core.base.files.SmallFile;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Keys;
@@ -16,6 +15,7 @@ import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParsingException;
 import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public final class ClusterInfo {
 
     private static final int MAX_BYTES = 64 << 10;
     private static final int MAX_EXPONENT = 100;
-private static final int MAX_EDIT_DISTANCE = 2;
+    private static final int MAX_EDIT_DISTANCE = 2;
     private static final int MAX_COMPARED_LENGTH = 20;
     private static final Map<String, String> KEYS = Map.of(
             "my_name", Keys.NAME.name(),
@@ -191,7 +191,9 @@ private static final int MAX_EDIT_DISTANCE = 2;
             return Optional.of(string.getString().trim());
         }
         return value instanceof JsonNumber number
-                ? Optional.of(plain(number.bigDecimalValue().stripTrailingZeros())) : Optional.empty(); }
+                ? Optional.of(plain(number.bigDecimalValue().stripTrailingZeros()))
+                : Optional.empty();
+    }
 
     /** Keeps a large exponent, which is invalid in any case, instead of writing out its zeros. */
     private static String plain(BigDecimal number) {

@@ -1,10 +1,8 @@
 package io.arewealive.core.settings.sources;
 
-import io.arewealive.show.Masking;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import io.arewealive.core.settings.types.ListText;
 import io.arewealive.core.settings.types.ConfigProblems;
+import io.arewealive.core.settings.types.ListText;
+import io.arewealive.show.Masking;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.configuration2.CombinedConfiguration;
 import org.apache.commons.configuration2.CompositeConfiguration;
 import org.apache.commons.configuration2.ImmutableConfiguration;

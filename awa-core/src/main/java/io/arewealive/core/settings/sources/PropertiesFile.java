@@ -1,7 +1,7 @@
 package io.arewealive.core.settings.sources;
 
-import io.arewealive.core.base.values.PropertyLine;
 import io.arewealive.core.base.files.SmallFile;
+import io.arewealive.core.base.values.PropertyLine;
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.ExtensionKeys;
 import io.arewealive.core.settings.keys.Keys;
@@ -135,7 +135,8 @@ final class PropertiesFile {
             Matcher exported = ASSIGNMENT.matcher(text);
             return SHELLS.contains(key.toLowerCase(Locale.ROOT)) && exported.matches()
                     ? decoded(Catalogue.resolveKey(exported.group(1)), exported.group(2))
- : decoded(Catalogue.resolveKey(key), text); }
+                    : decoded(Catalogue.resolveKey(key), text);
+        }
 
         private static Line decoded(String key, String written) {
             return new Line(key, Catalogue.isCommand(key) ? PropertyLine.command(written) : PropertyLine.text(written));
@@ -180,8 +181,6 @@ final class PropertiesFile {
         void add(String key, int line) {
             byKey.computeIfAbsent(key, any -> new java.util.ArrayList<>()).add(line);
         }
-
-        
 
         boolean has(String key) {
             return byKey.containsKey(key);

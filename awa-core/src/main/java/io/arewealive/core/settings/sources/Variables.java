@@ -55,11 +55,13 @@ final class Variables {
         return DOUBLED_OR_VARIABLE
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null ? "${" : budget.insert(valueOf(found.group(1), secret, within, budget))));
+                        found.group(1) == null
+                                ? "${"
+                                : budget.insert(valueOf(found.group(1), secret, within, budget))));
     }
 
     private String valueOf(String variable, boolean secret, Set<String> within, Budget budget) {
-budget.countVariable();
+        budget.countVariable();
         int end = variable.indexOf(DEFAULT_SEPARATOR);
         String name = end < 0 ? variable : variable.substring(0, end);
         try {
@@ -139,7 +141,9 @@ budget.countVariable();
         }
 
         private static IllegalArgumentException exceeded(String limit) {
-            return new IllegalArgumentException("cannot be resolved: with the settings that it refers to, it has more than " + limit + "; use fewer references");
+            return new IllegalArgumentException(
+                    "cannot be resolved: with the settings that it refers to, it has more than " + limit
+                            + "; use fewer references");
         }
     }
 

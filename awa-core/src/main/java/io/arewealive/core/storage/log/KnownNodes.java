@@ -115,9 +115,7 @@ public record KnownNodes(
         try {
             Files.writeString(unfinished, text);
             BusyFiles.move(
-                    unfinished, file(directory),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+                    unfinished, file(directory), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             BusyFiles.deleteIfExists(unfinished); // free the space for other files
             throw e;

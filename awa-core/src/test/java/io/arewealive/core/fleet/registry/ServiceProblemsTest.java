@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServiceProblemsTest {
 
     private final ServiceSection section = new ServiceSection(() -> Instant.EPOCH);
+
     @ParameterizedTest
     @CsvSource({
         "service, '', start, false",
@@ -112,10 +113,7 @@ class ServiceProblemsTest {
                 Optional.empty());
 
         List<Problem> problems = ServiceProblems.of(
-                Sections.EMPTY.with(Section.SERVICES, List.of(service)),
-                section,
-                Instant.EPOCH,
-                Wording.COMMANDS);
+                Sections.EMPTY.with(Section.SERVICES, List.of(service)), section, Instant.EPOCH, Wording.COMMANDS);
 
         assertEquals(expected, problems.get(0).severity());
     }

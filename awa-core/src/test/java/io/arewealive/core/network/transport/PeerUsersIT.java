@@ -68,8 +68,8 @@ class PeerUsersIT {
                 }
 
                 await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(() ->
-                                assertThrows(SocketException.class, () -> usersOf(server).check(accepted, false)));
+                        .untilAsserted(() -> assertThrows(
+                                SocketException.class, () -> usersOf(server).check(accepted, false)));
             }
         }
     }
@@ -90,8 +90,8 @@ class PeerUsersIT {
                 }
 
                 await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(() ->
-                                assertThrows(SocketException.class, () -> usersOf(server).check(accepted, false)));
+                        .untilAsserted(() -> assertThrows(
+                                SocketException.class, () -> usersOf(server).check(accepted, false)));
             }
         }
     }

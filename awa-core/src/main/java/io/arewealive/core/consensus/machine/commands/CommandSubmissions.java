@@ -21,7 +21,6 @@ import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.Message;
 import io.arewealive.core.consensus.step.Message.SubmitResult;
-import io.arewealive.kv.KvKeys;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.Severity;
 import java.time.Duration;

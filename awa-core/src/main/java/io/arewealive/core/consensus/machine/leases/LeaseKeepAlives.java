@@ -14,7 +14,6 @@ import io.arewealive.core.consensus.state.ClusterState.Applied;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LeaseMessage;
-import io.arewealive.kv.KvKeys;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
