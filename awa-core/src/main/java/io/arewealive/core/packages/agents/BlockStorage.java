@@ -42,7 +42,7 @@ final class BlockStorage {
      * @param properties the lines that the action {@code inspect} of {@code systemd-unit.sh} prints; empty if unknown
      */
     static boolean isUsedByUnit(String unit, List<String> properties) {
-        return unit.endsWith(".mount") || unit.endsWith(".automount")
+        return (unit.endsWith(".mount") || unit.endsWith(".automount"))
                 ? isMounted(
                         last(properties, "MountWhat="),
                         last(properties, "MountType="),
@@ -51,7 +51,7 @@ final class BlockStorage {
     }
 
     private static boolean isMounted(String source, String type, String options) {
-        boolean isOtherType = type.isEmpty() || type.equals("auto")
+        boolean isOtherType = (type.isEmpty() || type.equals("auto"))
                 ? REMOTE_SOURCE.matcher(source).matches()
                 : OTHER_TYPES.matcher(type).matches();
         return !isOtherType && !BIND.matcher(options).find();

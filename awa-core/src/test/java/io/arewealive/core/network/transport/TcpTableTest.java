@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,8 +24,8 @@ class TcpTableTest {
         var entry = TcpTable.Entry.parse("   3: " + prefix + "0100007F:1E78 " + prefix
                 + "0200007F:D431 01 00000000:00000000 00:00000000 00000000 4294967294        0 21 1");
 
-        assertTrue(
-                entry.connects(new InetSocketAddress("127.0.0.1", 7_800), new InetSocketAddress("127.0.0.2", 54_321)));
+        assertEquals("/127.0.0.1:7800", entry.local().toString());
+        assertEquals("/127.0.0.2:54321", entry.remote().toString());
         assertTrue(entry.isEstablished());
         assertEquals(Optional.of(4_294_967_294L), entry.user());
     }
