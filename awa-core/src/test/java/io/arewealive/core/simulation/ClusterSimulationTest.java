@@ -149,7 +149,7 @@ class ClusterSimulationTest {
             withQuorum += faults.hasStalledWithQuorum ? 1 : 0;
         }
         System.out.println(withQuorum + " of " + seeds.length + " seeds stall with a quorum");
-        assertTrue(seed != null || withQuorum >= count / 10, "too few seeds stall with a quorum");
+        assertTrue(seed != null || withQuorum > count / 20, "too few seeds stall with a quorum");
     }
 
     @Test

@@ -132,7 +132,11 @@ final class LeaseLedger {
         }
         if (change.value().filter(requestedNanos::containsKey).isPresent()
                 && (lease == null || !simulation.areTokensUnique())) {
+            // Where numbers can repeat, the record of a changed lease looks like a new grant.
+            boolean mayChange = lease != null && lease.mayChange;
             lease = new Lease(epoch, SimLocks.tokenOf(change), grantedNanos(host, change));
+            lease.mayChange = mayChange;
+            followDuration(host, lease, change.lease());
             leases.put(change.lease(), lease);
             current.put(change.lease(), lease);
             leasesByKey
