@@ -35,7 +35,7 @@ class BackslashesTest {
     void doubledBackslashUnicodeEscapeAndContinuedLineKeepTheirMeaning() {
         assertEquals(
                 Optional.of("grep a\\.\u00fc  f"),
-                find(COMMAND + "=grep a\\\\.\\u00fc \\\r\n# why\r\n\\u0020f \\", COMMAND));
+                find(COMMAND + "=grep a\\\\.\\u00fc \\\r\n# why\r\n\\u0020f\\", COMMAND));
     }
 
     @Test

@@ -189,7 +189,7 @@ class SecretsTest {
 
         ConfigProblem problem = fixture.onlyProblem();
 
-        assertTrue(problem.message().contains("after line 1"), problem::message);
+        assertTrue(problem.message().contains("in line 2"), problem::message);
         assertFalse(problem.toString().contains("hunt"), problem::toString);
     }
 

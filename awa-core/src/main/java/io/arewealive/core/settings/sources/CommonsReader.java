@@ -67,7 +67,7 @@ final class CommonsReader {
             // not expose its interpolator, but it does interpolate default values.
             return Optional.ofNullable(root.getString(ABSENT_KEY, variable))
                     .filter(text -> !text.equals(variable))
-                    .map(text -> text.startsWith("[") ? listAt(name).orElse(text) : text);
+                    .map(text -> listAt(name).orElse(text));
         } catch (RuntimeException | LinkageError e) {
             // The exception's message is left out, because it may quote a secret.
             String reason = e.getClass().getName();
@@ -76,9 +76,12 @@ final class CommonsReader {
         }
     }
 
-    /** Returns the list that a key has or refers to, in AWA's notation. The library would insert {@code [a, b]}. */
+    /**
+     * Returns the list that a key has or refers to, in AWA's notation. The library would insert {@code [a, b]} or only
+     * the first element.
+     */
     private Optional<String> listAt(String key) {
-        Object value = root.getProperty(key);
+        Object value = key.contains(":") ? null : root.getProperty(key); // a colon follows the prefix of a lookup
         if (value instanceof Collection) {
             return Optional.of(ListText.join(List.of(root.getStringArray(key))));
         }
