@@ -23,7 +23,7 @@ class OtherUsersIT {
 
     private static final String SERVICE = "daemon";
     private static final String OTHER_USER = "nobody";
-    private static final String INSECURE = "-Dawa.security.insecure=true";
+
     private static final List<String> AS_SERVICE =
             List.of("setpriv", "--reuid=" + SERVICE, "--regid=" + SERVICE, "--clear-groups");
 
@@ -62,7 +62,7 @@ class OtherUsersIT {
                 LaunchedServer guest = new LaunchedServer(home, "db-2").withoutDatabase()) {
             giveToService(Files.createDirectory(guest.data()));
             owner.start("--first").awaitServing();
-            guest.startBy(AS_SERVICE, "--join", owner.address(), INSECURE);
+            insecure(guest).startBy(AS_SERVICE, "--join", owner.address());
             awaitRefusal(owner);
             assertEquals(
                     1,
@@ -75,7 +75,7 @@ class OtherUsersIT {
                     0, as(home, OTHER_USER, "cat", owner.data() + "/identity").code());
 
             owner.kill9();
-            owner.start(INSECURE).awaitServing();
+            insecure(owner).start().awaitServing();
             guest.awaitServing();
             await().atMost(LaunchedServer.LONGEST)
                     .until(() -> guest.runInOwnProcess("kv", "set", "a", "b").code() == 0);
@@ -88,12 +88,17 @@ class OtherUsersIT {
         try (LaunchedServer other = new LaunchedServer(home, "db-1").withoutDatabase();
                 LaunchedServer own = new LaunchedServer(home, "db-2").withoutDatabase()) {
             giveToService(Files.createDirectory(other.data()));
-            startAsService(other, "--first", INSECURE);
+            startAsService(insecure(other), "--first");
 
             awaitRefusal(own.start("--join", other.address()));
 
             assertFalse(other.runInOwnProcess("node", "list").out().contains("db-2"));
         }
+    }
+
+    private static LaunchedServer insecure(LaunchedServer server) throws IOException {
+        Files.writeString(server.directory().resolve("awa.properties"), "awa.security.insecure=true\n");
+        return server;
     }
 
     private static void awaitRefusal(LaunchedServer server) {
