@@ -25,6 +25,9 @@ public final class LeaseLosses {
     private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
 
+    /** An outage of this length has raised an alert for the missing quorum. */
+    private static final long ALERTED_OUTAGE_NANOS = Duration.ofSeconds(30).toNanos();
+
     /** The longest lease to recommend, which is the maximum of {@code awa.lease}. */
     private static final long MAX_ADVISED_SECONDS = 600;
 
@@ -222,9 +225,10 @@ public final class LeaseLosses {
         }
 
         Problem problem() {
+            boolean hasOwnAlert = !cause.isLocal() && endNanos.orElse(now()) - confirmedNanos > ALERTED_OUTAGE_NANOS;
             return new Problem(
                     ProblemCode.LEASE_LOST,
-                    severity,
+                    hasOwnAlert ? Severity.INFO : severity,
                     "leases of " + node,
                     "lost the lease of " + work.prefix + name + (further > 0 ? ", and " + further + " more" : "") + ": "
                             + cause.text()

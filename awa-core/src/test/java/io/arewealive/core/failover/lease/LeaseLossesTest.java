@@ -127,6 +127,19 @@ class LeaseLossesTest {
         assertEquals(3, losses.count());
     }
 
+    @Test
+    void secondOutageIsNoWarningIfItIsLongEnoughForItsOwnAlert() {
+        lose();
+        pass(4);
+        isAnswered = false;
+        lose();
+        pass(60);
+        isAnswered = true;
+        pass(4);
+
+        assertEquals(Severity.INFO, losses.problem().orElseThrow().severity());
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
