@@ -190,7 +190,15 @@ public final class NodeRequests implements Requests, AutoCloseable {
         try {
             executor.execute(() -> asked.listener().accept(answer));
         } catch (RejectedExecutionException e) {
-            timer.execute(reportingFailures(() -> asked.listener().accept(answer)));
+            settleOnTimer(reportingFailures(() -> asked.listener().accept(answer)));
+        }
+    }
+
+    private void settleOnTimer(Runnable call) {
+        try {
+            timer.execute(call);
+        } catch (RejectedExecutionException e) {
+            call.run(); // this node is closed
         }
     }
 
