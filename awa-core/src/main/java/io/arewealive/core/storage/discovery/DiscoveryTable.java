@@ -31,6 +31,8 @@ import javax.sql.DataSource;
 
 /** Reads and writes one cluster's rows in the table {@code awa_discovery}. Thread-safe. */
 public final class DiscoveryTable {
+    /** The class of SQL states for a lost connection, which says nothing about the table. */
+    private static final String CONNECTION_FAILURES = "08";
 
     // In these statements, %s stands for the name of the table.
     private static final String SELECT =
@@ -217,7 +219,9 @@ public final class DiscoveryTable {
         try {
             return createsTable ? restoreWait.runOrCreate(connection, query, sql.createTable()) : query.run();
         } catch (SQLException e) {
-            if (!TableQuery.mayBeMissing(e) && Stream.of(e.getSuppressed()).noneMatch(SQLException.class::isInstance)) {
+            boolean isCreationFailure = Stream.of(e.getSuppressed()).anyMatch(SQLException.class::isInstance);
+            if (String.valueOf(e.getSQLState()).startsWith(CONNECTION_FAILURES)
+                    || (!TableQuery.mayBeMissing(e) && !isCreationFailure)) {
                 throw e;
             }
             throw new SQLException(

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -47,6 +48,14 @@ public final class HostConnections implements Connections, AutoCloseable {
      */
     private static final Duration TIMEOUT_WITHOUT_EVICTION = Duration.ofSeconds(30);
 
+    /** How long borrowed connections are validated after a request has failed. */
+    private static final Duration DOUBT = Duration.ofSeconds(30);
+
+    private static final Duration MAX_EVICTION_TIME = Duration.ofSeconds(1);
+
+    /** How long a request waits for a pool that cannot log in either, before it reports the refused login. */
+    private static final Duration DENIAL_PATIENCE = Duration.ofSeconds(2);
+
     private final Threads threads;
     private final DataSource source;
     private final Options options;
@@ -61,6 +70,7 @@ public final class HostConnections implements Connections, AutoCloseable {
     private volatile Optional<SessionState> session = Optional.empty();
 
     private volatile Optional<Derived> derived = Optional.empty(); // writes guarded by this
+    private volatile OptionalLong failedNanos = OptionalLong.empty();
     private boolean isClosed; // guarded by this
 
     /**
@@ -107,10 +117,10 @@ public final class HostConnections implements Connections, AutoCloseable {
 
     private <T> T useOwnOrBorrowed(Work<T> work) throws SQLException {
         Optional<Taken> own = takeOwn(false);
-        Taken taken = own.isPresent() ? own.get() : borrow();
+        Taken taken = own.isPresent() ? own.get() : borrowLive();
         LimitedConnection connection = taken.connection();
         if (taken.owner().isEmpty()) {
-            return requests.run(connection, borrowed -> useBorrowed(borrowed, work), succeeded -> connection.close());
+            return runBorrowed(connection, work);
         }
         OwnConnection owner = taken.owner().get();
         try {
@@ -118,6 +128,36 @@ public final class HostConnections implements Connections, AutoCloseable {
         } catch (SQLException e) {
             owner.retire(connection); // an abandoned task may still hold the connection
             throw e;
+        }
+    }
+
+    private <T> T runBorrowed(LimitedConnection connection, Work<T> work) throws SQLException {
+        try {
+            return requests.run(connection, borrowed -> useBorrowed(borrowed, work), succeeded -> connection.close());
+        } catch (SQLException e) {
+            failedNanos = OptionalLong.of(threads.nowNanos());
+            throw e;
+        }
+    }
+
+    /**
+     * Borrows a connection. After a recent failure, dead connections are evicted first, because a restart of the
+     * database kills all of them, and some pools do not validate a connection before they lend it.
+     */
+    private Taken borrowLive() throws SQLException {
+        long start = threads.nowNanos();
+        boolean isInDoubt = failedNanos.stream().anyMatch(failed -> start - failed < DOUBT.toNanos());
+        while (true) {
+            Taken taken = borrow();
+            LimitedConnection connection = taken.connection();
+            if (!isInDoubt || taken.owner().isPresent() || !canEvict(connection.jdbc()) || connection.isValid()) {
+                return taken;
+            }
+            connection.evictOnClose();
+            connection.close();
+            if (threads.nowNanos() - start > MAX_EVICTION_TIME.toNanos()) {
+                throw new SQLException("the connections of the pool do not respond", RequestThreads.CONNECTION_FAILURE);
+            }
         }
     }
 
@@ -210,11 +250,29 @@ public final class HostConnections implements Connections, AutoCloseable {
         }
         try (var pending = new PendingBorrow(source, requests)) {
             Optional<Taken> taken = Optional.empty();
+            long start = threads.nowNanos();
             while (taken.isEmpty()) {
+                if (threads.nowNanos() - start > DENIAL_PATIENCE.toNanos()) {
+                    rejectDeniedLogin(pending);
+                }
                 Optional<Connection> lent = pending.await(PATIENCE);
                 taken = lent.isPresent() ? lent.map(this::borrowed) : takeOwn(true);
             }
             return taken.get();
+        }
+    }
+
+    /**
+     * Throws the failure of the dedicated connection if the database has refused its credentials, and the pool fails to
+     * grow as well. The pool would report the cause only after its own timeout.
+     */
+    private void rejectDeniedLogin(PendingBorrow pending) throws SQLException {
+        Optional<SQLException> denial = derived.filter(each -> each.pool().needsToGrow())
+                .flatMap(each -> each.own().failure())
+                .filter(cause -> LoginFailure.of(cause) == LoginFailure.AUTHORIZATION);
+        if (denial.isPresent()) {
+            pending.interrupt();
+            throw new SQLException(denial.get().getMessage(), denial.get().getSQLState(), denial.get());
         }
     }
 

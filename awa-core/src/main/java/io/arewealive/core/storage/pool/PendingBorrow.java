@@ -38,6 +38,11 @@ final class PendingBorrow implements AutoCloseable {
         return connection;
     }
 
+    /** Frees the thread that waits for the pool. Call only for a started HikariCP pool, which logs in on other threads. */
+    void interrupt() {
+        task.cancel(true);
+    }
+
     /**
      * Cancels the request. If the pool has already provided a connection that the caller has not taken, returns the
      * connection to the pool instead. If the calling thread has been interrupted, the thread that waits for the pool is

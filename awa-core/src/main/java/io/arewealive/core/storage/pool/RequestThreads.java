@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * embedded database.
  */
 final class RequestThreads implements AutoCloseable {
-    private static final String CONNECTION_FAILURE = "08006";
+    static final String CONNECTION_FAILURE = "08006";
     private static final String CANCELLED = "57014";
     private static final int MAX_THREADS = 16;
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +129,52 @@ class HostConnectionsIT {
         assertThrows(SQLException.class, () -> query(connections, write));
 
         query(connections, write);
+    }
+
+    @Test
+    void oneFailureIsEnoughToSkipAllDeadConnectionsOfThePool() throws SQLException {
+        pool.setMaximumPoolSize(5);
+        isNeeded = false;
+        var connections = connections(pool, LONG);
+        query(connections, PID);
+        awaitSessions(5);
+        await(() -> pool.getHikariPoolMXBean().getIdleConnections() == 5);
+        // HikariCP does not validate a connection that was used a moment ago. Other pools never do.
+        List<Connection> all = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            all.add(pool.getConnection());
+        }
+        administer(
+                "SELECT COUNT(pg_terminate_backend(pid, 60000)) FROM pg_stat_activity WHERE usename = '" + user + "'");
+        for (Connection each : all) {
+            each.close();
+        }
+
+        int failures = 0;
+        for (int i = 0; i < 5; i++) {
+            try {
+                query(connections, PID);
+            } catch (SQLException e) {
+                failures++;
+            }
+        }
+
+        assertTrue(failures <= 1, failures + " requests failed");
+    }
+
+    @Test
+    void reportsARefusedLoginInsteadOfWaitingForThePool() throws SQLException {
+        pool.setConnectionTimeout(LONG.toMillis());
+        var connections = connections(pool, LONG);
+        query(connections, PID);
+        awaitSessions(2);
+        administer("ALTER USER " + user + " NOLOGIN");
+        administer(
+                "SELECT COUNT(pg_terminate_backend(pid, 60000)) FROM pg_stat_activity WHERE usename = '" + user + "'");
+
+        await(() -> String.valueOf(assertThrows(SQLException.class, () -> query(connections, PID))
+                        .getMessage())
+                .contains("not permitted to log in"));
     }
 
     @Test
