@@ -151,8 +151,8 @@ class ReplacedInstancesIT {
         Service service = deployment.deploy(Deployment.Discovery.DATABASE);
 
         deployment.database.stop();
-        service.awaitRuns(3);
         deployment.database.startServer();
+        service.awaitRuns(3);
         service.numbers().subList(0, 2).forEach(service::kill9);
         service.awaitRuns(3);
 
