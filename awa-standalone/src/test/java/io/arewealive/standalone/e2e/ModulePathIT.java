@@ -32,7 +32,8 @@ class ModulePathIT {
     private static final String OWN = "awa-api,awa-core,awa-jmx,awa-snmp,awa-http";
     private static final String REQUIRED = "jgroups,parsson,jakarta.json-api,slf4j-api,snmp4j,httpcore5";
     private static final Path CONFIGURED = Path.of("src/test/resources/modular-configured");
-    private static final String COMMONS = "commons-(configuration2|lang3|text|logging|io)-.*";
+    private static final String COMMONS =
+            "commons-configuration2,commons-lang3,commons-text,commons-logging,commons-io";
 
     @TempDir
     Path home;
@@ -74,10 +75,7 @@ class ModulePathIT {
     /** {@link #modularApplicationRunsCluster} shows that a node starts without Commons Configuration. */
     @Test
     void modularApplicationPassesItsCommonsConfiguration() throws Exception {
-        Stream<Path> commons = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(Path::of)
-                .filter(jar -> jar.getFileName().toString().matches(COMMONS));
-        String libraries = Stream.concat(jars("awa-api,awa-core," + REQUIRED).stream(), commons)
+        String libraries = jars("awa-api,awa-core," + REQUIRED + "," + COMMONS).stream()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         String classes = home.resolve("classes").toString();
