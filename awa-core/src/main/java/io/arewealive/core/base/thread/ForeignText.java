@@ -5,8 +5,7 @@ import io.arewealive.show.Masking;
 
 /**
  * Masks texts that AWA did not write, such as exception messages and program output, before they are stored or sent.
- * The secrets are those of the node that owns the calling thread. On any other thread, only recognizable credentials
- * are masked.
+ * On a node's thread, that node's secrets are masked. On any other thread, only recognizable credentials are masked.
  *
  * <p>Mask a text after parsing it, and before truncating it or combining it with names.
  */

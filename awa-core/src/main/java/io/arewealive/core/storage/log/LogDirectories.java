@@ -18,7 +18,8 @@ final class LogDirectories {
     private LogDirectories() {}
 
     /**
-     * Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their directories. Other users lose their access to the data directory before anything is written to the log.
+     * Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their
+     * directories. Other users lose their access to the data directory before anything is written to the log.
      */
     static Path of(Path directory, Epoch epoch) throws IOException {
         Path log = Files.createDirectories(
