@@ -105,16 +105,9 @@ class ServerIT {
         Path silent = home.resolve("silent");
         assertEquals(0, new ProcessBuilder("mkfifo", silent.toString()).start().waitFor());
         var options = List.of("-Djdk.net.hosts.file=" + silent);
-        Process once = new ProcessBuilder("sh", "-c", "echo 127.0.0.1 nobody >" + silent).start();
-        try {
-            servers.add(AwaProcess.start(
-                    home, Map.of(), options, "server", "--first", "--port", Integer.toString(Ports.free())));
-            servers.get(0).awaitServing();
-            assertTrue(
-                    once.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "JGroups looks up one name when it is loaded");
-        } finally {
-            once.destroyForcibly();
-        }
+        servers.add(AwaProcess.start(
+                home, Map.of(), options, "server", "--first", "--port", Integer.toString(Ports.free())));
+        servers.get(0).awaitServing();
 
         for (String command : List.of("status --timeout 30", "changes --timeout 30", "config show --timeout 30")) {
             try (var process = AwaProcess.start(home, Map.of(), options, command.split(" "))) {
