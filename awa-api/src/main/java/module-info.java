@@ -13,6 +13,7 @@ module io.arewealive.api {
     exports io.arewealive.exec;
     exports io.arewealive.face;
     exports io.arewealive.failover;
+    exports io.arewealive.health;
     exports io.arewealive.heartbeat;
     exports io.arewealive.history;
     exports io.arewealive.internal to

@@ -26,6 +26,8 @@ open module io.arewealive.core {
             io.arewealive.test;
     exports io.arewealive.core.consensus to
             io.arewealive.test;
+    exports io.arewealive.core.consensus.health to
+            io.arewealive.test;
     exports io.arewealive.core.consensus.keyvalue to
             io.arewealive.test;
     exports io.arewealive.core.consensus.state to

@@ -15,11 +15,18 @@ import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduledTask;
+import io.arewealive.health.HealthCheck;
+import io.arewealive.health.HealthOptions;
+import io.arewealive.health.HealthReporter;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.NodeInfo;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.PeerEvent;
+import io.arewealive.status.PeerListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +40,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>{@link #builder()} configures and starts the node.
+ *   <li>{@link #healthCheck(String, HealthCheck) healthCheck} publishes whether this instance works.
  *   <li>{@link #schedule(String, Schedule, ScheduledTask) schedule} runs a job at certain times, on one node each time.
  *   <li>{@link #leadership(String) leadership} elects one node to run a continuous task, such as a queue consumer.
  *   <li>{@link #tryRun tryRun} runs a task under a distributed lock.
@@ -45,6 +53,7 @@ import java.util.Set;
  * <pre>{@code
  * Awa awa = Awa.builder().cluster("orders").database(dataSource).keysInDatabase().start();
  *
+ * awa.healthCheck("queue", () -> queue.isConnected() ? HealthResult.UP : HealthResult.down("not connected"));
  * awa.schedule("report", Schedule.cron("0 2 * * *", ZoneOffset.UTC), due -> writeReport(due));
  * awa.leadership("import").whileLeader(token -> consumeQueue());
  * boolean ran = awa.tryRun("cleanup", Duration.ofMinutes(5), token -> cleanUp());
@@ -88,6 +97,69 @@ public interface Awa extends Cluster, AutoCloseable {
     default boolean awaitsFirstJoin() {
         return false;
     }
+
+    /**
+     * Publishes a health check of this instance, with the {@linkplain HealthOptions#DEFAULT default options}. All nodes
+     * show its result, even without a quorum. Two failed calls in a row raise an alert.
+     *
+     * @see #healthCheck(String, HealthOptions, HealthCheck)
+     */
+    default HealthReporter healthCheck(String name, HealthCheck check) {
+        return healthCheck(name, HealthOptions.DEFAULT, check);
+    }
+
+    /**
+     * Publishes a health check of this instance. AWA calls the check now, and then periodically.
+     *
+     * @param name 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}. Use the same name on all instances
+     * @return pushes results between the calls, and removes the check when closed
+     * @throws IllegalArgumentException if the name is invalid or in use on this node, or if this node already has 64
+     *     checks
+     */
+    HealthReporter healthCheck(String name, HealthOptions options, HealthCheck check);
+
+    /**
+     * Like {@link #healthCheck(String, HealthOptions, HealthCheck)}, for a check whose results the application pushes,
+     * for example from a connection listener. The result is unknown until the first report.
+     */
+    HealthReporter healthReporter(String name, HealthOptions options);
+
+    /**
+     * Adds a tag to this node, or changes its value. All nodes, including this one, see the change a moment later.
+     *
+     * @param name 1 to 64 letters, digits, {@code _} and {@code -}
+     * @param value up to 256 characters, without control characters. Secrets in the value are masked
+     * @throws IllegalArgumentException if the name or the value is invalid, or if this node already has 32 tags
+     */
+    void setTag(String name, String value);
+
+    /** Removes a tag from this node. Does nothing if the node does not have the tag. */
+    void removeTag(String name);
+
+    /**
+     * Returns the {@linkplain NodeInfo#isReady ready} nodes that have a tag, including this node, sorted by name.
+     * Never blocks.
+     *
+     * <pre>{@code
+     * List<String> urls = awa.peers("http").stream().map(node -> node.info().tags().get("http")).toList();
+     * }</pre>
+     */
+    default List<NodeStatus> peers(String tag) {
+        return status().nodes().stream()
+                .filter(node -> node.info().isReady() && node.info().tags().containsKey(tag))
+                .toList();
+    }
+
+    /**
+     * Adds a listener that is told when a node joins, leaves or is lost, and when its health or tags change. The
+     * listener first receives {@link PeerEvent.Type#JOINED} for each node that is online, including this node.
+     *
+     * <p>The listener has its own thread. A slow listener skips intermediate states, but always ends up with the
+     * current state.
+     *
+     * @return removes the listener when closed
+     */
+    Registration addPeerListener(PeerListener listener);
 
     /**
      * Schedules a job. Each scheduled run starts at most once, on one of the nodes that registered the job.

@@ -77,6 +77,16 @@ public final class AwaBuilder {
         return set("awa.node.name", name);
     }
 
+    /** Sets the release of the application, such as {@code 1.4.2}, which all views show for this node. */
+    public AwaBuilder release(String release) {
+        return set("awa.node.release", release);
+    }
+
+    /** Adds a tag to this node, such as {@code tag("http", "https://web-1:8443")}; see {@link Awa#setTag}. */
+    public AwaBuilder tag(String name, String value) {
+        return set("awa.node.tags." + name, value);
+    }
+
     /** Sets the host name or address at which other nodes reach this node. */
     public AwaBuilder host(String host) {
         return set("awa.node.host", host);

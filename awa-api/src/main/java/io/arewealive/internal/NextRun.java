@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record NextRun(Instant at, Instant due, Attempt attempt) {
     /** How late a run may start if the job skips missed runs. */
-    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    public static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     /**
      * Returns the next run according to the schedule.

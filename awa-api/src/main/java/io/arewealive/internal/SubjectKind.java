@@ -16,7 +16,9 @@ public enum SubjectKind {
     /** A monitored machine. */
     MACHINE("instance "),
     /** An action, named by its id. */
-    ACTION("action ");
+    ACTION("action "),
+    /** A health check of the application, on all instances that publish it. */
+    HEALTH_CHECK("health check ");
 
     private final String prefix;
 

@@ -9,6 +9,7 @@ import io.arewealive.show.ColumnValues;
 import io.arewealive.show.Columns;
 import io.arewealive.show.Kind;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -44,6 +45,7 @@ import java.util.OptionalLong;
  *     that observed the state. Empty if the reporting node monitors the node directly, as in every cluster of up to six
  *     nodes
  * @param reportedAt when the state was last confirmed by the node in {@code reportedBy}
+ * @param info its health, release and tags
  */
 public record NodeStatus(
         NodeId id,
@@ -66,99 +68,14 @@ public record NodeStatus(
         String reason,
         Optional<String> java,
         Optional<String> reportedBy,
-        Optional<Instant> reportedAt) {
-    /** Creates the status of a node that the reporting node monitors itself. */
-    public NodeStatus(
-            NodeId id,
-            String name,
-            String host,
-            int port,
-            NodeState state,
-            Role role,
-            Lifetime lifetime,
-            OptionalLong version,
-            OptionalLong lag,
-            OptionalDouble latencyMillis,
-            OptionalDouble clockOffsetMillis,
-            Optional<Instant> lastSeen,
-            Instant since,
-            OptionalLong uptimeSeconds,
-            Optional<String> software,
-            OptionalLong protocol,
-            Optional<MaintenanceWindow> maintenance,
-            String reason,
-            Optional<String> java) {
-        this(
-                id,
-                name,
-                host,
-                port,
-                state,
-                role,
-                lifetime,
-                version,
-                lag,
-                latencyMillis,
-                clockOffsetMillis,
-                lastSeen,
-                since,
-                uptimeSeconds,
-                software,
-                protocol,
-                maintenance,
-                reason,
-                java,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    /** Creates the status of a node whose version of Java is unknown. */
-    public NodeStatus(
-            NodeId id,
-            String name,
-            String host,
-            int port,
-            NodeState state,
-            Role role,
-            Lifetime lifetime,
-            OptionalLong version,
-            OptionalLong lag,
-            OptionalDouble latencyMillis,
-            OptionalDouble clockOffsetMillis,
-            Optional<Instant> lastSeen,
-            Instant since,
-            OptionalLong uptimeSeconds,
-            Optional<String> software,
-            OptionalLong protocol,
-            Optional<MaintenanceWindow> maintenance,
-            String reason) {
-        this(
-                id,
-                name,
-                host,
-                port,
-                state,
-                role,
-                lifetime,
-                version,
-                lag,
-                latencyMillis,
-                clockOffsetMillis,
-                lastSeen,
-                since,
-                uptimeSeconds,
-                software,
-                protocol,
-                maintenance,
-                reason,
-                Optional.empty());
-    }
+        Optional<Instant> reportedAt,
+        NodeInfo info) {
 
     /** The columns of this record, used by MBeans, AWA-MIB, JSON, tables and messages between nodes. */
     public static final Columns<NodeStatus> COLUMNS = new Columns<>(
             "NodeStatus",
             "The status of a node as observed by the reporting node.",
-            List.of(
+            withInfoColumns(List.of(
                     Column.text(
                             "id",
                             "Permanent id of the node, a UUID; name and address may change.",
@@ -255,8 +172,14 @@ public record NodeStatus(
                     Column.maybeTime(
                             "reportedAt",
                             "When the state was last confirmed by the node that reported it.",
-                            NodeStatus::reportedAt)),
+                            NodeStatus::reportedAt))),
             NodeStatus::read);
+
+    private static List<Column<NodeStatus>> withInfoColumns(List<Column<NodeStatus>> own) {
+        List<Column<NodeStatus>> all = new ArrayList<>(own);
+        NodeInfo.COLUMNS.forEach(column -> all.add(column.within(NodeStatus::info)));
+        return all;
+    }
 
     private static NodeStatus read(ColumnValues row) {
         return new NodeStatus(
@@ -286,7 +209,8 @@ public record NodeStatus(
                 row.text("reason"),
                 row.maybeText("java"),
                 row.maybeText("reportedBy"),
-                row.maybeTime("reportedAt"));
+                row.maybeTime("reportedAt"),
+                NodeInfo.read(row));
     }
 
     /**
@@ -315,7 +239,43 @@ public record NodeStatus(
                 Optional.empty(),
                 OptionalLong.empty(),
                 Optional.empty(),
-                reason);
+                reason,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeInfo.UNKNOWN);
+    }
+
+    /** Returns a copy with other health, release and tags. */
+    public NodeStatus with(NodeInfo newInfo) {
+        return new NodeStatus(
+                id,
+                name,
+                host,
+                port,
+                state,
+                role,
+                lifetime,
+                version,
+                lag,
+                latencyMillis,
+                clockOffsetMillis,
+                lastSeen,
+                since,
+                uptimeSeconds,
+                software,
+                protocol,
+                maintenance,
+                reason,
+                java,
+                reportedBy,
+                reportedAt,
+                newInfo);
+    }
+
+    /** Returns whether the node is drained: it has a maintenance window of its own, not just the cluster's window. */
+    public boolean isDrained() {
+        return maintenance.filter(window -> !window.wholeCluster()).isPresent();
     }
 
     /** Returns the address in the form {@code host:port}; an IPv6 address is enclosed in brackets. */

@@ -235,7 +235,9 @@ public enum ProblemCode {
     /** The key-value store or the lease table is close to its limit. */
     KV_NEARLY_FULL,
     /** The leader has not started a script hook, because the hook's program may still be running. */
-    HOOK_BLOCKED;
+    HOOK_BLOCKED,
+    /** A health check of the application is degraded, down or flapping on at least one instance. */
+    HEALTH_CHECK_FAILED;
 
     /** Returns the code as a word, such as {@code no-quorum}. */
     public String word() {

@@ -111,9 +111,31 @@ public final class Section<T> {
             List.of("name", "nodes", "voters", "essential"),
             List.of("dependsOn"));
 
+    /**
+     * The latest results of the health checks of the online nodes, by check and node. If there are more than 2,000,
+     * results that are up are omitted first.
+     */
+    public static final Section<HealthCheckStatus> HEALTH_CHECKS = new Section<>(
+            "healthChecks",
+            "The latest results of the health checks of the online nodes, by check and node.",
+            HealthCheckStatus.COLUMNS,
+            List.of("name", "node", "state", "essential", "since"),
+            List.of("text"));
+
     /** All sections in their display order; new ones are appended. */
-    public static final List<Section<?>> ALL =
-            List.of(LEADERSHIPS, SCHEDULES, DRIVERS, PACKAGES, SERVICES, INSTANCES, ACTIONS, CHECKS, JOBS, RUNS, ZONES);
+    public static final List<Section<?>> ALL = List.of(
+            LEADERSHIPS,
+            SCHEDULES,
+            DRIVERS,
+            PACKAGES,
+            SERVICES,
+            INSTANCES,
+            ACTIONS,
+            CHECKS,
+            JOBS,
+            RUNS,
+            ZONES,
+            HEALTH_CHECKS);
 
     private final String name;
     private final String description;

@@ -19,6 +19,9 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.event.Events;
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.health.HealthCheck;
+import io.arewealive.health.HealthOptions;
+import io.arewealive.health.HealthReporter;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.InstanceProvider;
 import io.arewealive.heartbeat.Probe;
@@ -36,6 +39,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.PeerListener;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
@@ -171,6 +175,31 @@ public final class FakeAwa implements Awa {
 
     public void setEffectiveSettings(Supplier<List<Setting>> settings) {
         effective = settings;
+    }
+
+    @Override
+    public HealthReporter healthCheck(String check, HealthOptions options, HealthCheck call) {
+        throw new UnsupportedOperationException("set the health and the tags in the status instead");
+    }
+
+    @Override
+    public HealthReporter healthReporter(String check, HealthOptions options) {
+        throw new UnsupportedOperationException("set the health and the tags in the status instead");
+    }
+
+    @Override
+    public void setTag(String tag, String value) {
+        throw new UnsupportedOperationException("set the health and the tags in the status instead");
+    }
+
+    @Override
+    public void removeTag(String tag) {
+        throw new UnsupportedOperationException("set the health and the tags in the status instead");
+    }
+
+    @Override
+    public Registration addPeerListener(PeerListener listener) {
+        throw new UnsupportedOperationException("set the health and the tags in the status instead");
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.arewealive.core.failover.lease.CpuGroup;
 import io.arewealive.core.failover.lease.CpuLimit;
 import io.arewealive.core.fleet.command.CommandDispatcher;
 import io.arewealive.core.fleet.command.HostReport;
+import io.arewealive.core.health.NodeHealthParts;
 import io.arewealive.core.network.Channel;
 import io.arewealive.core.network.JGroupsChannel;
 import io.arewealive.core.network.requests.NodeRequests;
@@ -128,9 +129,10 @@ final class NodeAssembly {
         running.start();
         var active = new ControllerSetup(env, opened, running);
         active.followSnapshots();
-        CoreAwa awa = createApi(opened, running, active);
+        NodeHealthParts health = HealthSetup.of(env, running);
+        CoreAwa awa = createApi(opened, running, active, health);
         opened.startMode().abandoned().ifPresent(directory -> reportUntilJoined(awa, directory.problem()));
-        beginWork(opened, running, active, awa);
+        beginWork(opened, running, active, health, awa);
         return awa;
     }
 
@@ -139,7 +141,8 @@ final class NodeAssembly {
         awa.addProblemSource(() -> env.lifecycle().hasJoined() ? List.of() : List.of(problem));
     }
 
-    private CoreAwa createApi(NodeResources opened, NodeRuntime running, ControllerSetup active) {
+    private CoreAwa createApi(
+            NodeResources opened, NodeRuntime running, ControllerSetup active, NodeHealthParts health) {
         SnapshotHolder snapshots = running.snapshots();
         StatusAssembler statusAssembler = running.status();
         Controllers controllers = active.controllers();
@@ -177,6 +180,7 @@ final class NodeAssembly {
                 active.commands(),
                 controllers.failover(),
                 controllers.monitoring(),
+                health,
                 requests,
                 running.bus(),
                 () -> new LocalState(
@@ -189,7 +193,8 @@ final class NodeAssembly {
                 env.closeSequence());
     }
 
-    private void beginWork(NodeResources opened, NodeRuntime running, ControllerSetup active, CoreAwa awa) {
+    private void beginWork(
+            NodeResources opened, NodeRuntime running, ControllerSetup active, NodeHealthParts health, CoreAwa awa) {
         Controllers controllers = active.controllers();
         DataDirectory data = opened.data();
         Channel channel = opened.channel();
@@ -216,6 +221,7 @@ final class NodeAssembly {
         env.closeSequence().add(controllers.failover()::finishWork);
         env.closeSequence().add(running::measureClockLag);
         env.closeSequence().add(data::announceClose);
+        env.closeSequence().add(() -> HealthSetup.withdraw(health));
         env.closeSequence().add(env.lifecycle()::stopping); // added last, so it runs first
         if (config.network().isLoopback()) {
             LOG.info(

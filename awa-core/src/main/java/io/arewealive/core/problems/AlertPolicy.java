@@ -111,6 +111,7 @@ public record AlertPolicy(Source source, Hold hold, Mute mute, EventFamily event
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NEVER, EventFamily.NONE);
             case INSTANCES_CRASHING, TABLE_DIFFERS, LEADER_TASK_FAILED, KV_NEARLY_FULL ->
                 new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.NODE, EventFamily.NONE);
+            case HEALTH_CHECK_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.SHORT, Mute.CLUSTER, EventFamily.NONE);
             case HANDLER_FAILED -> new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.CLUSTER, EventFamily.NONE);
             case LEADERSHIP_VACANT, PACKAGE_UNCONFIRMED ->
                 new AlertPolicy(Source.CLUSTER, Hold.RESTART, Mute.NEVER, EventFamily.NONE);

@@ -35,9 +35,9 @@ public final class Mailbox {
         return add(input, CAPACITY);
     }
 
-    /** Adds an external input of low priority, which is dropped if many inputs are queued. */
-    public void offerMinor(Input input) {
-        add(input, MINOR_CAPACITY);
+    /** Adds an external input of low priority. Drops it, and returns false, if many inputs are queued. */
+    public boolean offerMinor(Input input) {
+        return add(input, MINOR_CAPACITY);
     }
 
     /** Adds the result of work that the loop has requested. */

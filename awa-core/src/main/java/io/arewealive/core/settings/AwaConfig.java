@@ -236,6 +236,11 @@ public record AwaConfig(
         return texts.find(key);
     }
 
+    /** Returns the configured tags of this node, by name. */
+    public Map<String, String> tags() {
+        return TagSettings.of(texts.byKey());
+    }
+
     /** Returns the text as masked by {@link #masking}. */
     public String masked(String text) {
         return masking().apply(text);

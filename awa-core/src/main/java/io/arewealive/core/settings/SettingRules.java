@@ -53,6 +53,7 @@ final class SettingRules {
         checkStore(place);
         checkWitness(identity);
         checkTieBreaker();
+        TagSettings.check(values);
         ExecSettings.check(values);
         CheckSettings.check(values);
         DriverSettings.check(values);

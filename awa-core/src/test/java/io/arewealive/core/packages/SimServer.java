@@ -33,6 +33,7 @@ import io.arewealive.failover.PackageStatus;
 import io.arewealive.kv.KvKeys;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Fitness;
 import io.arewealive.status.NodeState;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -165,7 +166,8 @@ class SimServer implements LocalNode {
                                 row.state() == NodeState.ONLINE,
                                 false,
                                 row.maintenance().isPresent(),
-                                false)));
+                                false,
+                                Fitness.UNKNOWN)));
         var snapshot = new ClusterSnapshot(
                 host.id, host.name, true, LeadershipStates.of(known).leaderships(), nodes, status.quorum());
         for (LeadershipDecision decision : leaderships.decide(snapshot, cluster.now, cluster.wall())) {

@@ -55,7 +55,8 @@ final class EarlierVersions {
                 facts.platform(),
                 protocol < Protocol.WRITE_STALLS ? WriteProgress.NORMAL : facts.writeProgress(),
                 protocol >= Protocol.WRITE_STALLS && facts.isRegistered(),
-                QuorumNeed.OWN_WORK);
+                QuorumNeed.OWN_WORK,
+                protocol < Protocol.DESCRIPTIONS ? 0 : facts.descriptionChanges());
     }
 
     private static Message withoutStarts(Message message) {

@@ -4,7 +4,9 @@ import io.arewealive.Awa;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Fitness;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Section;
 import java.util.Optional;
 import java.util.Set;
@@ -79,22 +81,17 @@ record Probes(Awa awa) {
             return Optional.of("has not joined the cluster");
         }
         ClusterStatus status = awa.status();
-        if (isInOwnMaintenance(status)) {
+        Optional<NodeStatus> own = status.nodes().stream()
+                .filter(node -> node.id().equals(status.viewerId()))
+                .findFirst();
+        // Maintenance of the whole cluster does not count, because it would take every instance out of service at once.
+        if (own.filter(NodeStatus::isDrained).isPresent()) {
             return Optional.of("in maintenance");
         }
+        if (own.filter(node -> node.info().fitness() == Fitness.AVOIDED).isPresent()) {
+            return Optional.of("an essential health check is not up");
+        }
         return needsQuorum && !status.quorum() ? Optional.of("no quorum") : Optional.empty();
-    }
-
-    /**
-     * Returns true if this node has its own maintenance window. Cluster-wide maintenance does not count, because it
-     * would take every instance out of service at once.
-     */
-    private static boolean isInOwnMaintenance(ClusterStatus status) {
-        return status.nodes().stream()
-                .filter(node -> node.id().equals(status.viewerId()))
-                .anyMatch(node -> node.maintenance()
-                        .filter(window -> !window.wholeCluster())
-                        .isPresent());
     }
 
     private Response leadership(String name) {

@@ -5,6 +5,7 @@ import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
 import io.arewealive.show.Masking;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -66,7 +67,11 @@ record StatusReport(NodeContext node, NodeId id, Instant start) {
                 Optional.empty(),
                 OptionalLong.empty(),
                 Optional.empty(),
-                "");
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeInfo.UNKNOWN);
     }
 
     private List<Problem> problems() {

@@ -118,6 +118,9 @@ public final class Protocol {
     /** From this version on, a leader commits nothing without the database, if the database is in the quorum. */
     public static final int DATABASE_COMMITS = 22;
 
+    /** From this version on, nodes exchange their health, release and tags. */
+    public static final int DESCRIPTIONS = 22;
+
     /** The version of this software. */
     public static final int VERSION = 22;
 

@@ -24,6 +24,7 @@ import io.arewealive.core.consensus.machine.membership.LeaderDuties;
 import io.arewealive.core.consensus.machine.membership.OwnRowUpdates;
 import io.arewealive.core.consensus.machine.membership.StaleVoters;
 import io.arewealive.core.consensus.machine.membership.TwoNodeQuorum;
+import io.arewealive.core.consensus.machine.presence.DescriptionExchange;
 import io.arewealive.core.consensus.machine.presence.NodePresence;
 import io.arewealive.core.consensus.machine.presence.StatusPolling;
 import io.arewealive.core.consensus.machine.replication.DatabaseUpdates;
@@ -45,6 +46,7 @@ import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.raft.RecoveredState;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.consensus.step.DescriptionMessage;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Input;
 import io.arewealive.core.consensus.step.LeaseMessage;
@@ -96,6 +98,7 @@ public final class NodeMachine {
     private final StatusBuilder statusBuilder;
     private final SnapshotPublisher publisher;
     private final NodePresence presence;
+    private final DescriptionExchange descriptions;
     private final LargeClusterMonitoring largeCluster;
     private final TreeRouting routing;
     private final AlertTimers alertTimers;
@@ -142,6 +145,7 @@ public final class NodeMachine {
         this.epochs = new Epochs(context);
         this.ownRowUpdates = new OwnRowUpdates(context, submissions);
         this.presence = new NodePresence(context, statusPolling, duties::runSoon);
+        this.descriptions = new DescriptionExchange(context);
         this.routing = new TreeRouting(context);
         this.largeCluster = new LargeClusterMonitoring(
                 context, statusPolling, presence, duties::runSoon, confirmation, routing, random);
@@ -179,7 +183,7 @@ public final class NodeMachine {
                 ownRowUpdates,
                 twoNodeQuorum,
                 leaseChoice);
-        this.statusBuilder = new StatusBuilder(context, quorum, problems, presence, largeCluster);
+        this.statusBuilder = new StatusBuilder(context, quorum, problems, presence, largeCluster, descriptions);
         this.publisher = new SnapshotPublisher(context, statusBuilder, leaseChoice);
         this.logNotices = new LogNotices(context, quorum);
         this.writeStalls = new WriteStallDetector(context);
@@ -187,7 +191,7 @@ public final class NodeMachine {
         // pending commands, and only then may keepAlives submit its lease renewals again.
         parts.addAll(List.of(replication, submissions, linearReads, keepAlives, leaseExpiry, duties, staleVoters));
         parts.addAll(List.of(twoNodeQuorum, presence, largeCluster, statusPolling, search, gracefulLeave));
-        parts.addAll(List.of(alertTimers, databaseUpdates, publisher, replication.logRequests()));
+        parts.addAll(List.of(alertTimers, databaseUpdates, publisher, replication.logRequests(), descriptions));
         discovery.ifPresent(parts::add);
 
         context.changes().tableChanged();
@@ -273,8 +277,10 @@ public final class NodeMachine {
         finishStatusRequests();
         if (context.changes().takeTableChanged()) {
             presence.updateMonitoredNodes();
+            descriptions.tableEdited();
         }
         largeCluster.tick();
+        descriptions.tick();
         presence.sendHeartbeats();
         replication.snapshot();
         databaseUpdates.tick();
@@ -457,6 +463,8 @@ public final class NodeMachine {
         } else if (input instanceof Input.KeysValidUntil until) {
             problems.keysExpireAt(Instant.ofEpochMilli(until.wallMillis()));
             context.changes().changed();
+        } else if (input instanceof Input.Described described) {
+            descriptions.describe(described.description());
         } else if (input instanceof Input.Leave leave) {
             gracefulLeave.begin(leave.token(), leave.timeoutNanos());
         } else {
@@ -569,6 +577,7 @@ public final class NodeMachine {
             }
         } else if (message instanceof Message.Heartbeat beat) {
             factsFrom(from, beat.facts(), staleVoters.received(from, incarnation, beat.facts()));
+            descriptions.factsReceived(from, incarnation, beat.facts());
         } else if (message instanceof Message.Ping ask) {
             context.send(from, statusPolling.answer(ask));
             if (ask.requestsHeartbeats()) {
@@ -584,6 +593,9 @@ public final class NodeMachine {
         } else if (message instanceof Message.PingReply answer) {
             factsFrom(from, answer.facts(), staleVoters.answered(from, incarnation, answer));
             statusPolling.answered(from, answer);
+            descriptions.factsReceived(from, incarnation, answer.facts());
+        } else if (message instanceof DescriptionMessage description) {
+            descriptions.received(from, incarnation, description);
         } else if (message instanceof Message.Submit submit) {
             submissions.received(from, submit.command());
         } else if (message instanceof Message.SubmitReply submitted) {

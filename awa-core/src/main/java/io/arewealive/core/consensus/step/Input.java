@@ -5,6 +5,7 @@ import io.arewealive.core.base.wire.Bytes;
 import io.arewealive.core.consensus.discovery.ClusterEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryAnswer;
 import io.arewealive.core.consensus.discovery.LogAnswer;
+import io.arewealive.core.consensus.health.NodeDescription;
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftMessage;
 import io.arewealive.core.consensus.raft.RecoveredState;
@@ -188,6 +189,9 @@ public sealed interface Input {
 
     /** The expiration time of the TLS keys that this node uses from now on. */
     record KeysValidUntil(long wallMillis) implements Input {}
+
+    /** The health, release or tags of this node have changed. */
+    record Described(NodeDescription description) implements Input {}
 
     /** A caller on this node submits a command. */
     record Submit(long token, CommandId commandId, String author, Command command, long timeoutNanos)

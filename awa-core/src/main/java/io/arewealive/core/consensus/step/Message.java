@@ -32,7 +32,8 @@ public sealed interface Message
                 Message.Leaving,
                 Message.Left,
                 LeaseMessage,
-                MonitoringMessage {
+                MonitoringMessage,
+                DescriptionMessage {
 
     /**
      * Returns the first version of the {@link Protocol} that supports this message. The message is not sent to nodes

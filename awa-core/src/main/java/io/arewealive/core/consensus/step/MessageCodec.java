@@ -74,6 +74,8 @@ public final class MessageCodec {
             monitoring.write(out.u8(17));
         } else if (message instanceof LeaseMessage lease) {
             lease.write(out.u8(18));
+        } else if (message instanceof DescriptionMessage description) {
+            description.write(out.u8(21));
         } else if (message instanceof RoutedMessage routed) {
             routed.write(out.u8(19));
         } else {
@@ -128,6 +130,7 @@ public final class MessageCodec {
             case 17 -> MonitoringMessage.read(in);
             case 18 -> LeaseMessage.read(in);
             case 19 -> RoutedMessage.read(in);
+            case 21 -> DescriptionMessage.read(in);
             default -> throw new WireException("unknown message number " + number);
         };
     }

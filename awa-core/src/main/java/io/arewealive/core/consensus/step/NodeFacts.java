@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param writeProgress whether the cluster completes writes, as far as it knows
  * @param isRegistered whether this process has written its row to a discovery table
  * @param quorumNeed what it needs from the quorum if it has no database
+ * @param descriptionChanges the number of its latest {@link DescriptionMessage.Update}; 0 if it has sent none
  */
 public record NodeFacts(
         long version,
@@ -49,7 +50,8 @@ public record NodeFacts(
         Platform platform,
         WriteProgress writeProgress,
         boolean isRegistered,
-        QuorumNeed quorumNeed) {
+        QuorumNeed quorumNeed,
+        long descriptionChanges) {
 
     private static final int MAX_SOFTWARE = 64;
 
@@ -78,7 +80,8 @@ public record NodeFacts(
                                 platform,
                                 writeProgress,
                                 isRegistered,
-                                quorumNeed)
+                                quorumNeed,
+                                descriptionChanges)
                         .equals(previous);
     }
 
@@ -100,7 +103,7 @@ public record NodeFacts(
                 .i64(maxStoreBytes)
                 .i64(tieBreaker.mark());
         platform.write(out);
-        out.u8(writeProgress.code()).bool(isRegistered).u8(quorumNeed.code());
+        out.u8(writeProgress.code()).bool(isRegistered).u8(quorumNeed.code()).i64(descriptionChanges);
     }
 
     /** Reads the facts up to the end of the message. Trailing data was added by a newer version and is ignored. */
@@ -124,7 +127,8 @@ public record NodeFacts(
                 Platform.read(in),
                 in.remaining() > 0 ? WriteProgress.of(in.u8()) : WriteProgress.NORMAL,
                 in.remaining() > 0 && in.bool(),
-                in.remaining() > 0 ? QuorumNeed.of(in.u8()) : QuorumNeed.OWN_WORK);
+                in.remaining() > 0 ? QuorumNeed.of(in.u8()) : QuorumNeed.OWN_WORK,
+                in.remaining() > 0 ? in.i64() : 0);
         in.skipRest();
         return facts;
     }

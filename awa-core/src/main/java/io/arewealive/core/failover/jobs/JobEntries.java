@@ -13,6 +13,7 @@ import io.arewealive.core.records.StoredRecord;
 import io.arewealive.internal.DueTimes;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Fitness;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.time.Instant;
@@ -70,7 +71,10 @@ public final class JobEntries {
             nodes.put(
                     node.id(),
                     new JobSnapshot.Member(
-                            node.name(), state, node.protocol().orElse(Protocol.STORED_JOBS) < Protocol.STORED_JOBS));
+                            node.name(),
+                            state,
+                            node.protocol().orElse(Protocol.STORED_JOBS) < Protocol.STORED_JOBS,
+                            node.info().fitness() == Fitness.AVOIDED));
         }
         return new JobSnapshot(
                 status.viewerId(),

@@ -26,7 +26,8 @@ final class ObservedNodes {
                                 node.id().equals(status.viewerId()) || node.state() == NodeState.ONLINE,
                                 node.role() == Role.LEADER,
                                 node.maintenance().isPresent(),
-                                diskProblems.contains(node.name()))));
+                                diskProblems.contains(node.name()),
+                                node.info().fitness())));
         return neighbours;
     }
 }

@@ -7,15 +7,20 @@ import io.arewealive.ask.Requests;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.failover.lock.StoredLock;
 import io.arewealive.core.fleet.command.CommandDispatcher;
+import io.arewealive.core.health.NodeHealthParts;
 import io.arewealive.core.network.requests.NodeRequests;
 import io.arewealive.core.records.RejectedException;
 import io.arewealive.core.remedy.Wording;
 import io.arewealive.core.runtime.publish.EventBus;
 import io.arewealive.core.runtime.publish.SnapshotHolder;
+import io.arewealive.core.settings.sources.Sources;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
 import io.arewealive.failover.Failover;
 import io.arewealive.failover.LockStatus;
+import io.arewealive.health.HealthCheck;
+import io.arewealive.health.HealthOptions;
+import io.arewealive.health.HealthReporter;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
 import io.arewealive.internal.FormerQuestions;
@@ -23,6 +28,7 @@ import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.spi.ProblemSources;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.PeerListener;
 import io.arewealive.status.Problem;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +44,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
     private final StatusAssembler statusAssembler;
     private final Failover failover;
     private final CoreMonitoring monitoring;
+    private final NodeHealthParts health;
     private final NodeRequests requests;
     private final EventBus bus;
     private final Wording wording;
@@ -52,6 +59,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
             CommandSubmitter commands,
             Failover failover,
             CoreMonitoring.Registries registries,
+            NodeHealthParts health,
             NodeRequests requests,
             EventBus bus,
             Supplier<LocalState> localState,
@@ -63,6 +71,7 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
         this.statusAssembler = sources.statusAssembler();
         this.failover = failover;
         this.monitoring = new CoreMonitoring(registries, operations(), commands.wording());
+        this.health = health;
         this.requests = requests;
         this.bus = bus;
         this.wording = commands.wording();
@@ -86,6 +95,31 @@ public final class CoreAwa extends CoreCluster implements Awa, ProblemSources {
     @Override
     public boolean awaitsFirstJoin() {
         return awaitsFirstJoin.getAsBoolean();
+    }
+
+    @Override
+    public HealthReporter healthCheck(String name, HealthOptions options, HealthCheck check) {
+        return health.checks().add(name, options, Optional.of(check));
+    }
+
+    @Override
+    public HealthReporter healthReporter(String name, HealthOptions options) {
+        return health.checks().add(name, options, Optional.empty());
+    }
+
+    @Override
+    public void setTag(String name, String value) {
+        health.description().setTag(name, value);
+    }
+
+    @Override
+    public void removeTag(String name) {
+        health.description().removeTag(name);
+    }
+
+    @Override
+    public Registration addPeerListener(PeerListener listener) {
+        return health.listeners().add(listener);
     }
 
     @Override

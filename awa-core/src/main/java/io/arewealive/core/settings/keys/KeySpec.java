@@ -29,7 +29,7 @@ public record KeySpec<T>(
 
     private static final String PLACEHOLDER = "NAME";
     private static final int MAX_NAME_LENGTH = 64;
-    private static final String FAMILY_MARK = "." + PLACEHOLDER + ".";
+    private static final String FAMILY_MARK = "." + PLACEHOLDER;
 
     public static <T> KeySpec<T> of(String name, ValueType<T> type, String description) {
         return new KeySpec<>(name, type, Optional.empty(), "none", false, false, "awa-core", description);

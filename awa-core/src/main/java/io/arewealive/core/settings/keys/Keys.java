@@ -1,5 +1,6 @@
 package io.arewealive.core.settings.keys;
 
+import io.arewealive.core.consensus.health.NodeDescription;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.settings.types.Bootstrap;
 import io.arewealive.core.settings.types.EventRetention;
@@ -50,6 +51,16 @@ public final class Keys {
             "awa.node.zone",
             ValueTypes.name(),
             "Availability zone, room or rack of this node. Voters are spread across zones.");
+    public static final KeySpec<String> RELEASE = KeySpec.of(
+            "awa.node.release",
+            ValueTypes.line("the release", NodeDescription.MAX_RELEASE),
+            "Release of the application, such as 1.4.2, which all views show for this node.");
+
+    public static final KeySpec<String> TAGS = KeySpec.of(
+            "awa.node.tags.NAME",
+            ValueTypes.line("the value of a tag", NodeDescription.MAX_TAG_VALUE),
+            "Value of a tag of this node, such as its URL. A node can have 32 tags.");
+
     public static final KeySpec<Boolean> WITNESS = KeySpec.of(
                     "awa.node.witness",
                     ValueTypes.flag(),
@@ -260,6 +271,8 @@ public final class Keys {
                 WITNESS,
                 REPLACE,
                 ZONE,
+                RELEASE,
+                TAGS,
                 BIND,
                 JOIN,
                 FIRST,

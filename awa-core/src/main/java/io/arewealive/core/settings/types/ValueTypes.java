@@ -3,6 +3,7 @@ package io.arewealive.core.settings.types;
 import io.arewealive.core.base.values.IpPrefix;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.base.values.UrlHost;
+import io.arewealive.core.consensus.health.NodeDescription;
 import io.arewealive.node.Node;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -53,6 +54,16 @@ public final class ValueTypes {
                 .withNormalizer(list -> Stream.of(UsualForms.unquoted(list).split(",", -1))
                         .map(UsualForms::unquoted)
                         .collect(Collectors.joining(",")));
+    }
+
+    /** Returns the type for a single line of text that a node publishes about itself. Enclosing quotes are removed. */
+    public static ValueType<String> line(String what, int maxLength) {
+        return new ValueType<>(
+                "up to " + maxLength + " characters",
+                text -> NodeDescription.requireText(what, text, maxLength),
+                Function.identity(),
+                true,
+                UsualForms::unquoted);
     }
 
     public static ValueType<String> name() {

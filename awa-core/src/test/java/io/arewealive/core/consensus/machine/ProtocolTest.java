@@ -202,7 +202,8 @@ class ProtocolTest {
                         Optional.of("east")),
                 WriteProgress.STALLED,
                 true,
-                QuorumNeed.APPLICATION);
+                QuorumNeed.APPLICATION,
+                7);
         var plain = new Message.PingReply(7, facts, Optional.of(new IncarnationHistory(List.of(1L, 2L))));
         var newer = new WireWriter().raw(MessageCodec.encode(plain).array()).text("something new");
 

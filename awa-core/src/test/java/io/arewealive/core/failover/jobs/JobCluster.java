@@ -108,7 +108,7 @@ final class JobCluster {
         }
 
         private JobSnapshot.Member member() {
-            return new JobSnapshot.Member(name, state, isEarlierVersion);
+            return new JobSnapshot.Member(name, state, isEarlierVersion, false);
         }
 
         /** Like the real thread, it sleeps until something changes or the rules have asked for it. */

@@ -21,6 +21,7 @@ import io.arewealive.kv.KvKeys;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Fitness;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -425,8 +426,8 @@ class BalancingGroupTest {
 
         ClusterSnapshot snapshot() {
             Map<NodeId, ObservedNode> nodes = new TreeMap<>();
-            instances.forEach(
-                    each -> nodes.put(each.id, new ObservedNode(each.name, true, false, each.isInMaintenance, false)));
+            instances.forEach(each -> nodes.put(
+                    each.id, new ObservedNode(each.name, true, false, each.isInMaintenance, false, Fitness.UNKNOWN)));
             return new ClusterSnapshot(
                     id, name, true, LeadershipStates.of(records.snapshot()).leaderships(), nodes, true);
         }

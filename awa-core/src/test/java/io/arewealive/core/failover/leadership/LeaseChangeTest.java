@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership;
 
+import io.arewealive.status.Fitness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,7 +76,7 @@ class LeaseChangeTest {
                     "a",
                     true,
                     LeadershipStates.of(records.snapshot()).leaderships(),
-                    Map.of(SELF, new ClusterSnapshot.ObservedNode("a", true, true, false, false)),
+                    Map.of(SELF, new ClusterSnapshot.ObservedNode("a", true, true, false, false, Fitness.UNKNOWN)),
                     true);
             rules.decide(snapshot, nanos, Instant.EPOCH).forEach(this::execute);
             assertTrue(believedUntilNanos <= grantedUntilNanos, "the leader relies on a lease that may have expired");

@@ -15,6 +15,7 @@ import io.arewealive.heartbeat.Finding;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Role;
@@ -394,6 +395,10 @@ class ActionsSnapshotTest {
                 Optional.empty(),
                 OptionalLong.empty(),
                 Optional.empty(),
-                "");
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeInfo.UNKNOWN);
     }
 }

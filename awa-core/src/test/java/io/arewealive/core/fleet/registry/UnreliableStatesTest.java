@@ -11,6 +11,7 @@ import io.arewealive.core.fleet.service.Ties;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Role;
@@ -83,6 +84,10 @@ class UnreliableStatesTest {
                 Optional.empty(),
                 none,
                 Optional.empty(),
-                "");
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeInfo.UNKNOWN);
     }
 }

@@ -52,7 +52,8 @@ public class JmhWireFormatBenchmark {
             Platform.CURRENT,
             WriteProgress.NORMAL,
             true,
-            QuorumNeed.NONE));
+            QuorumNeed.NONE,
+            3));
     private final Bytes encoded = MessageCodec.encode(heartbeat);
 
     /** Encodes a heartbeat. */

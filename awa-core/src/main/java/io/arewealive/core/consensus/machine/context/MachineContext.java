@@ -38,6 +38,7 @@ public final class MachineContext {
     private final LocalEvents localEvents;
     private final LocalMember member = new LocalMember();
     private final PeerFacts peers = new PeerFacts();
+    private final DescriptionDirectory descriptions = new DescriptionDirectory();
     private final ProtocolVersions versions = new ProtocolVersions(this);
     private final Topology topology = new Topology();
     private final DiscoveryState discovery = new DiscoveryState();
@@ -83,6 +84,10 @@ public final class MachineContext {
 
     public PeerFacts peers() {
         return peers;
+    }
+
+    public DescriptionDirectory descriptions() {
+        return descriptions;
     }
 
     public ProtocolVersions versions() {

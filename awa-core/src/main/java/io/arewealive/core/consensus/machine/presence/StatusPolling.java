@@ -281,6 +281,7 @@ public final class StatusPolling implements MachinePart {
                 context.setup().platform(),
                 context.member().writeProgress(),
                 context.discovery().hasRegistered(),
-                context.member().quorumNeed());
+                context.member().quorumNeed(),
+                context.descriptions().announced());
     }
 }

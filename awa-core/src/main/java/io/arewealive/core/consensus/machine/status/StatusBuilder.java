@@ -7,6 +7,7 @@ import io.arewealive.core.consensus.machine.context.PeerFacts;
 import io.arewealive.core.consensus.machine.context.Quorum;
 import io.arewealive.core.consensus.machine.context.Roles;
 import io.arewealive.core.consensus.machine.context.RoundTrip;
+import io.arewealive.core.consensus.machine.presence.DescriptionExchange;
 import io.arewealive.core.consensus.machine.presence.NodePresence;
 import io.arewealive.core.consensus.machine.ring.LargeClusterMonitoring;
 import io.arewealive.core.consensus.machine.ring.ObservationRelay;
@@ -16,6 +17,7 @@ import io.arewealive.core.consensus.step.Platform;
 import io.arewealive.node.Node;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Section;
@@ -42,6 +44,7 @@ public final class StatusBuilder {
     private final StatusProblems problems;
     private final NodePresence presence;
     private final LargeClusterMonitoring largeCluster;
+    private final HealthStatus health;
     private final long startedMillis;
     private long highestReportedVersion;
 
@@ -50,12 +53,14 @@ public final class StatusBuilder {
             Quorum quorum,
             StatusProblems problems,
             NodePresence presence,
-            LargeClusterMonitoring largeCluster) {
+            LargeClusterMonitoring largeCluster,
+            DescriptionExchange descriptions) {
         this.context = context;
         this.quorum = quorum;
         this.problems = problems;
         this.presence = presence;
         this.largeCluster = largeCluster;
+        this.health = new HealthStatus(context, descriptions);
         this.startedMillis = context.wallMillis();
     }
 
@@ -92,7 +97,8 @@ public final class StatusBuilder {
      *
      * @param examined the rows that may have problems
      */
-    ClusterStatus status(List<NodeStatus> nodes, List<NodeStatus> examined) {
+    ClusterStatus status(List<NodeStatus> rows, List<NodeStatus> examined) {
+        List<NodeStatus> nodes = health.update(rows);
         var table = context.state().table().view();
         List<ZoneStatus> zones = new ZoneReport(context).zones();
         return new ClusterStatus(
@@ -117,8 +123,10 @@ public final class StatusBuilder {
                         .toList(),
                 context.setup().security(),
                 nodes,
-                problems.find(examined, zones),
-                Sections.EMPTY.with(Section.ZONES, zones));
+                problems.find(examined, zones, health.latest().problems()),
+                Sections.EMPTY
+                        .with(Section.ZONES, zones)
+                        .with(Section.HEALTH_CHECKS, health.latest().rows()));
     }
 
     private NodeStatus ownStatus(Node node, long highest) {
@@ -144,7 +152,10 @@ public final class StatusBuilder {
                 OptionalLong.of(Protocol.VERSION),
                 context.maintenance(node.id()),
                 paused ? pausedFor(context.clock().recentPauseNanos() / 1_000_000) : "",
-                Platform.CURRENT.java());
+                Platform.CURRENT.java(),
+                Optional.empty(),
+                Optional.empty(),
+                NodeInfo.UNKNOWN);
     }
 
     private NodeStatus statusOf(Node node, long highest) {
@@ -192,7 +203,8 @@ public final class StatusBuilder {
                 withFlapping(id, reason(node, state, peer, facts)),
                 facts.flatMap(each -> each.platform().java()),
                 source.map(each -> context.nameOf(each.node())),
-                source.flatMap(Source::time));
+                source.flatMap(Source::time),
+                NodeInfo.UNKNOWN);
     }
 
     /**

@@ -105,7 +105,7 @@ public final class StatusProblems {
         return refusedPeers.add(from, why, context.nanos());
     }
 
-    List<Problem> find(List<NodeStatus> nodes, List<ZoneStatus> zones) {
+    List<Problem> find(List<NodeStatus> nodes, List<ZoneStatus> zones, List<Problem> ofHealth) {
         List<Problem> found = new ArrayList<>();
         addLocalProblems(found);
         addClusterProblems(found, zones);
@@ -122,6 +122,7 @@ public final class StatusProblems {
         boolean isMismatched = ownMismatch().isPresent(); // computed once, because it visits all nodes
         nodes.forEach(node -> addNodeProblems(node, isMismatched, found));
         instanceProblems.addTo(found, nodes);
+        found.addAll(ofHealth);
         packageCrashes.addTo(found, context.state().events(), Instant.ofEpochMilli(context.wallMillis()));
         addSettingProblems(found);
         new MaintenanceNotices(context).addTo(found, nodes);

@@ -6,10 +6,12 @@ import io.arewealive.internal.DueTimes;
 import io.arewealive.internal.NextRun;
 import io.arewealive.node.NodeId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Gives each node a different short delay before it claims a run, so that usually only one node sends a claim, and not
@@ -43,7 +45,7 @@ final class ClaimOrder {
         long own = rank.applyAsLong(snapshot.self());
         int turn = 0;
         for (NodeId node : competitors(entry, snapshot)) {
-            turn += rank.applyAsLong(node) < own && snapshot.isOnline(node) ? 1 : 0;
+            turn += rank.applyAsLong(node) < own && isWilling(node, snapshot) ? 1 : 0;
         }
         long millis = Math.min(MAX_DELAY_MILLIS, (TURN_MILLIS + simultaneous / 2) * Math.min(MAX_TURNS, turn));
         // Limit a long delay to half the time between two due times. This node must get its turn before the next due
@@ -53,6 +55,31 @@ final class ClaimOrder {
                     millis, Duration.between(run.at(), times.after(run.at())).toMillis() / 2);
         }
         return Duration.ofMillis(millis);
+    }
+
+    /** Returns true if this node is avoided because of its health, and another node can take the run. */
+    static boolean leavesToOthers(JobEntry entry, JobSnapshot snapshot) {
+        return snapshot.isAvoided(snapshot.self())
+                && competitors(entry, snapshot).stream().anyMatch(node -> isWilling(node, snapshot));
+    }
+
+    /**
+     * Returns when an avoided node claims a run that no other node has claimed. The node's view of the others may be
+     * outdated, so it waits for at most half the time after which the run would be skipped.
+     *
+     * @param seen when this node first found that the run could be claimed
+     */
+    static Instant lastTurn(DueTimes times, NextRun run, Instant seen) {
+        long millis = Stream.of(times.after(seen), run.due().plus(NextRun.MAX_DELAY))
+                .filter(skipped -> !skipped.isBefore(seen))
+                .mapToLong(
+                        skipped -> Duration.between(seen, skipped).dividedBy(2).toMillis())
+                .reduce(MAX_DELAY_MILLIS, Math::min);
+        return seen.plusMillis(millis);
+    }
+
+    private static boolean isWilling(NodeId node, JobSnapshot snapshot) {
+        return snapshot.isOnline(node) && !snapshot.isAvoided(node);
     }
 
     /** Returns the nodes that have registered the job, or all nodes if the job record does not list this node. */

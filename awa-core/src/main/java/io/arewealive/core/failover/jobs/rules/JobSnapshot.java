@@ -36,8 +36,9 @@ public record JobSnapshot(
      *
      * @param isEarlierVersion whether the node has an older AWA version, which runs jobs without reading or writing
      *     their {@link StoredJob}
+     * @param isAvoided whether the node leaves runs to other nodes because of its health
      */
-    public record Member(String name, NodeState state, boolean isEarlierVersion) {}
+    public record Member(String name, NodeState state, boolean isEarlierVersion, boolean isAvoided) {}
 
     /** Returns true if the two snapshots differ at most in their jobs. */
     boolean hasSameCluster(JobSnapshot other) {
@@ -67,6 +68,11 @@ public record JobSnapshot(
     /** Returns whether a node is in the table and online. */
     public boolean isOnline(NodeId node) {
         return stateOf(node) == NodeState.ONLINE;
+    }
+
+    boolean isAvoided(NodeId node) {
+        Member member = nodes.get(node);
+        return member != null && member.isAvoided();
     }
 
     NodeState stateOf(NodeId node) {

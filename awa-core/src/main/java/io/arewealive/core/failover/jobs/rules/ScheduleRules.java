@@ -519,9 +519,7 @@ public final class ScheduleRules {
         // would never be reached.
         boolean hasTurn = !next.at().isAfter(wall) && !next.due().isAfter(wall);
         job.simultaneous = hasTurn ? Math.max(job.simultaneous, simultaneous) : 0;
-        Instant turn = hasTurn
-                ? next.at().plus(ClaimOrder.delay(entry, job.definition.times(), next, snapshot, job.simultaneous))
-                : next.at();
+        Instant turn = hasTurn ? turnOf(job, entry, next, snapshot, wall) : next.at();
         if (wall.isBefore(turn)) {
             agenda.addAt(job.name, turn);
             if (hasTurn) {
@@ -557,6 +555,15 @@ public final class ScheduleRules {
                     exitProofDigest,
                     timing.timeToLive()));
         }
+    }
+
+    private static Instant turnOf(ScheduledJob job, JobEntry entry, NextRun next, JobSnapshot snapshot, Instant wall) {
+        DueTimes times = job.definition.times();
+        // An avoided node counts its delay from now instead of from the due time, so that it also leaves late runs to
+        // others.
+        return snapshot.quorum() && ClaimOrder.leavesToOthers(entry, snapshot)
+                ? ClaimOrder.lastTurn(times, next, job.claimableSince(entry.runRevision(), next.due(), wall))
+                : next.at().plus(ClaimOrder.delay(entry, times, next, snapshot, job.simultaneous));
     }
 
     /**

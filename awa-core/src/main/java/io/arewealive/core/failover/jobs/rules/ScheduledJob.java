@@ -33,6 +33,8 @@ final class ScheduledJob {
     /** When to interrupt the run of a job that was removed from this node. */
     OptionalLong stopNanos = OptionalLong.empty();
 
+    private Optional<Claimable> claimable = Optional.empty();
+
     private Instant lastSeenDue = Instant.MIN;
     /**
      * When this node first saw that the node of a run in progress is not online. Used only for a run without a lease.
@@ -48,9 +50,22 @@ final class ScheduledJob {
      */
     record Claim(long revision, long sentNanos, RunTiming timing) {}
 
+    /** A run that this node could have claimed since the given time. */
+    private record Claimable(long revision, Instant due, Instant since) {}
+
     ScheduledJob(String name, Definition definition) {
         this.name = name;
         this.definition = definition;
+    }
+
+    /** Records that a run can be claimed, and returns when this method was first called for that run. */
+    Instant claimableSince(long revision, Instant due, Instant now) {
+        claimable = claimable
+                .filter(known -> known.revision() == revision
+                        && known.due().equals(due)
+                        && !known.since().isAfter(now))
+                .or(() -> Optional.of(new Claimable(revision, due, now)));
+        return claimable.orElseThrow().since();
     }
 
     void claimed(long revision, long nowNanos, RunTiming timing) {

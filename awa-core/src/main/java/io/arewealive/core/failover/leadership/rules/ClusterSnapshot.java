@@ -1,6 +1,7 @@
 package io.arewealive.core.failover.leadership.rules;
 
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,9 +98,15 @@ public record ClusterSnapshot(
      * @param isLogLeader whether the node is the Raft leader, so that losing it would also require a Raft election
      * @param inMaintenance whether the node is in maintenance mode
      * @param hasDiskProblem whether the node is online, but cannot write its log
+     * @param fitness how the node's essential health checks affect its work
      */
     public record ObservedNode(
-            String name, boolean online, boolean isLogLeader, boolean inMaintenance, boolean hasDiskProblem) {}
+            String name,
+            boolean online,
+            boolean isLogLeader,
+            boolean inMaintenance,
+            boolean hasDiskProblem,
+            Fitness fitness) {}
 
     /** Returns a copy in which the given leaderships are vacant because their holders' processes have exited. */
     ClusterSnapshot without(Set<String> vacant) {
@@ -115,6 +122,11 @@ public record ClusterSnapshot(
                         previous.held().map(PreviousHolder::ended),
                         Optional.empty())));
         return new ClusterSnapshot(self, name, complete, free, nodes, quorum);
+    }
+
+    Fitness fitnessOf(NodeId node) {
+        ObservedNode observed = nodes.get(node);
+        return observed == null ? Fitness.UNKNOWN : observed.fitness();
     }
 
     LeadershipState leadershipState(String what) {

@@ -94,16 +94,20 @@ final class GroupPlan {
 
     /**
      * Returns the candidates to which the plan may assign a leadership. These are the candidates that rank highest
-     * under the other election rules (maintenance, work and priority). Candidates without a balancing group are
-     * omitted, and so is the node {@code except}.
+     * under the other election rules (maintenance, health, work and priority). Candidates without a balancing group
+     * are omitted, and so is the node {@code except}.
      */
     private List<NodeId> eligible(List<Candidate> candidates, Optional<NodeId> except) {
         boolean needsWork = LeaderPlacement.someoneHasWork(candidates, snapshot);
+        boolean needsHealth = candidates.stream().anyMatch(this::isAvailableAndSteady);
         List<NodeId> nodes = new ArrayList<>();
         int priority = Integer.MIN_VALUE;
         for (Candidate each : candidates) {
             ObservedNode node = snapshot.nodes().get(each.node());
             if (node == null || !node.online() || node.inMaintenance() || (needsWork && !each.hasWork())) {
+                continue;
+            }
+            if (needsHealth && node.fitness().isReduced()) {
                 continue;
             }
             if (each.priority() > priority) {
@@ -116,6 +120,14 @@ final class GroupPlan {
         }
         except.ifPresent(nodes::remove);
         return nodes;
+    }
+
+    private boolean isAvailableAndSteady(Candidate each) {
+        ObservedNode node = snapshot.nodes().get(each.node());
+        return node != null
+                && node.online()
+                && !node.inMaintenance()
+                && !node.fitness().isReduced();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.PreviousHolder;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +48,7 @@ final class LeaderPlacement {
         this.order = state.candidates().stream()
                 .filter(each -> isOnline(each, snapshot) && (each.hasWork() || !someoneHasWork))
                 .sorted(Comparator.comparing((Candidate each) -> isInMaintenance(each))
+                        .thenComparing(this::isPassedOver)
                         .thenComparing(this::heldItLast)
                         .thenComparing(Candidate::hasFailed)
                         .thenComparing(Comparator.comparing(Candidate::priority).reversed())
@@ -105,7 +107,24 @@ final class LeaderPlacement {
     Optional<Candidate> findBetter(int priority) {
         return order.stream()
                 .filter(each -> each.priority() > priority && !isInMaintenance(each) && !each.hasFailed())
+                .filter(each -> !snapshot.fitnessOf(each.node()).isReduced())
                 .findFirst();
+    }
+
+    /** Returns whether a candidate that is known to be up can take over from an avoided holder. */
+    boolean hasFitCandidate() {
+        return order.stream().anyMatch(each -> snapshot.fitnessOf(each.node()) == Fitness.FIT && !each.hasFailed());
+    }
+
+    /**
+     * Returns true if a candidate comes late because of its health. An avoided node always does. If the previous holder
+     * is avoided, so does every node that is not known to be up.
+     */
+    private boolean isPassedOver(Candidate each) {
+        Fitness fitness = snapshot.fitnessOf(each.node());
+        boolean needsFitNode = before.filter(earlier -> snapshot.fitnessOf(earlier.node()) == Fitness.AVOIDED)
+                .isPresent();
+        return fitness == Fitness.AVOIDED || (needsFitNode && fitness != Fitness.FIT);
     }
 
     /**
@@ -134,6 +153,8 @@ final class LeaderPlacement {
                 }
             } else if (isInMaintenance(each)) {
                 why.add(each.name() + " is in maintenance");
+            } else if (snapshot.fitnessOf(each.node()) == Fitness.AVOIDED) {
+                why.add("an essential health check is not up on " + each.name());
             } else if (each.hasFailed()) {
                 why.add("the task has failed on " + each.name());
             } else if (heldItLast(each)) {

@@ -10,6 +10,7 @@ import io.arewealive.core.failover.leadership.rules.OrphanedLeases.OrphanedLease
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.failover.lease.rules.RenewedLease;
 import io.arewealive.core.failover.lease.rules.ShorterLease;
+import io.arewealive.status.Fitness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ public final class LeadershipRules {
      */
     static final Duration PREEMPTION_DELAY = Duration.ofSeconds(10);
 
+    /** How long this node must be avoided because of its health before it hands its leaderships over. */
+    static final Duration HEALTH_GRACE = Duration.ofSeconds(30);
+
     /** The maximum number of leases that one log entry renews. */
     private static final int MAX_LEASES_PER_RENEWAL = 500;
 
@@ -86,6 +90,7 @@ public final class LeadershipRules {
     private LeaseTiming timing;
     private long nowNanos;
     private long deadline = NEVER;
+    private OptionalLong avoidedSinceNanos = OptionalLong.empty();
     private boolean quorum;
     private LongPredicate isLeaseLost = requestedNanos -> false;
 
@@ -295,6 +300,9 @@ public final class LeadershipRules {
         nowNanos = nanos;
         deadline = Math.min(failures.forgetDue(nanos), failing.forgetDue(nanos));
         quorum = snapshot.quorum();
+        avoidedSinceNanos = snapshot.fitnessOf(snapshot.self()) == Fitness.AVOIDED && !leaderships.isEmpty()
+                ? OptionalLong.of(avoidedSinceNanos.orElse(nanos))
+                : OptionalLong.empty();
         for (long number : writes.lost(nanos)) {
             written(number, new Outcome.Unknown(CommandId.madeAt(0), "no outcome was reported"), nanos);
         }
@@ -487,6 +495,8 @@ public final class LeadershipRules {
                 && snapshot.complete()
                 && LeaderPlacement.someoneHasWork(leadership.name, snapshot)) {
             handOver(leadership, "another node has a task for it, and this one has none");
+        } else if (yieldsToFitNode(leadership, snapshot)) {
+            handOver(leadership, "an essential health check is not up on this node");
         } else if (isPreempted(leadership, snapshot)) {
             handOver(
                     leadership,
@@ -523,6 +533,19 @@ public final class LeadershipRules {
                     wanted,
                     leadership.duration(wanted)));
         }
+    }
+
+    /**
+     * Returns true if this node has been avoided for the grace period, and a candidate that is known to be up can take
+     * over. Without a quorum, no candidate could. Failover packages have their own probes, and never move for this
+     * reason.
+     */
+    private boolean yieldsToFitNode(HeldLeadership leadership, ClusterSnapshot snapshot) {
+        return nowNanos - avoidedSinceNanos.orElse(nowNanos) >= HEALTH_GRACE.toNanos()
+                && snapshot.quorum()
+                && snapshot.complete()
+                && !leadership.candidate.hasFixedLease()
+                && new LeaderPlacement(leadership.name, snapshot).hasFitCandidate();
     }
 
     private boolean isPreempted(HeldLeadership leadership, ClusterSnapshot snapshot) {

@@ -68,9 +68,9 @@ final class StoredRuns {
                 PersistentMap.<Supplier<JobEntry>>empty().with(jobs, name -> Optional.of(() -> JobEntry.absent(name))),
                 Map.of(
                         SELF,
-                        new JobSnapshot.Member("self", NodeState.ONLINE, false),
+                        new JobSnapshot.Member("self", NodeState.ONLINE, false, false),
                         OTHER,
-                        new JobSnapshot.Member("other", other, false)),
+                        new JobSnapshot.Member("other", other, false, false)),
                 Instant.MIN);
     }
 

@@ -5,6 +5,7 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipSt
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.PreviousHolder;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,12 @@ final class Elections {
             words.forEach(word -> nodes.putIfAbsent(
                     id(word.charAt(0)),
                     new ObservedNode(
-                            word.substring(0, 1), !word.contains("x"), word.contains("r"), word.contains("m"), false)));
+                            word.substring(0, 1),
+                            !word.contains("x"),
+                            word.contains("r"),
+                            word.contains("m"),
+                            false,
+                            Fitness.UNKNOWN)));
             long token = states.size() + 1L;
             states.put(
                     Integer.toString(states.size()),

@@ -10,6 +10,7 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -81,7 +82,7 @@ class FrozenTest {
                 "db-1",
                 true,
                 new TreeMap<>(Map.of("db", state)),
-                Map.of(SELF, new ObservedNode("db-1", true, false, false, false)),
+                Map.of(SELF, new ObservedNode("db-1", true, false, false, false, Fitness.UNKNOWN)),
                 quorum);
         return leaderships.decide(snapshot, time.toNanos(), Instant.EPOCH).stream()
                 .filter(type::isInstance)

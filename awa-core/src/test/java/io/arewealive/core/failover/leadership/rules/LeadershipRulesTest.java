@@ -1,5 +1,6 @@
 package io.arewealive.core.failover.leadership.rules;
 
+import io.arewealive.status.Fitness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -107,9 +108,9 @@ class LeadershipRulesTest {
                         new TreeMap<>(Map.of("report", state)),
                         Map.of(
                                 SELF,
-                                new ClusterSnapshot.ObservedNode("db-1", true, true, false, false),
+                                new ClusterSnapshot.ObservedNode("db-1", true, true, false, false, Fitness.UNKNOWN),
                                 other,
-                                new ClusterSnapshot.ObservedNode("db-2", isOnline, false, false, false)),
+                                new ClusterSnapshot.ObservedNode("db-2", isOnline, false, false, false, Fitness.UNKNOWN)),
                         true);
 
                 List<LeadershipDecision> first = rules.decide(snapshot, 0, Instant.EPOCH);
@@ -203,7 +204,7 @@ class LeadershipRulesTest {
     }
 
     private List<LeadershipDecision> decide(boolean quorum) {
-        var self = new ClusterSnapshot.ObservedNode("db-1", true, true, false, false);
+        var self = new ClusterSnapshot.ObservedNode("db-1", true, true, false, false, Fitness.UNKNOWN);
         return leaderships.decide(
                 new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(), Map.of(SELF, self), quorum),
                 nowNanos,

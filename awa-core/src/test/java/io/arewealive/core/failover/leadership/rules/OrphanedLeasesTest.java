@@ -9,6 +9,7 @@ import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.LeadershipSt
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.ObservedNode;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ class OrphanedLeasesTest {
         Map<NodeId, ObservedNode> nodes = new TreeMap<>();
         for (NodeId each : candidates) {
             all.add(new Candidate(each, "n", each.equals(SELF) ? -1 : 0, false, "", "", ""));
-            nodes.put(each, new ObservedNode("n", !each.equals(OTHER), false, false, false));
+            nodes.put(each, new ObservedNode("n", !each.equals(OTHER), false, false, false, Fitness.UNKNOWN));
         }
         LeadershipState state = new LeadershipState(Optional.of(held), all, Optional.empty(), Optional.empty());
         return new ClusterSnapshot(SELF, "db-1", true, new TreeMap<>(Map.of(name, state)), nodes, true);
