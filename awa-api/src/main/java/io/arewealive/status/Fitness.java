@@ -11,7 +11,7 @@ public enum Fitness {
     IMPAIRED,
     /** The node is not ready, leaves new job runs to other nodes, and hands over its leader tasks. */
     AVOIDED,
-    /** The node has no health check, or no current result. It works as usual. */
+    /** The node has no health check or no current result, or it is starting, stopping or drained. */
     UNKNOWN;
 
     /** Returns whether the node should not be given leader tasks that run well elsewhere. */

@@ -44,6 +44,7 @@ record CoreRules(String root) {
     private static final List<Layer> LAYERS = List.of(
             new Layer(
                     "node",
+                    "health",
                     "alerts",
                     "fleet",
                     "packages",
@@ -60,6 +61,7 @@ record CoreRules(String root) {
                     "problems",
                     "remedy",
                     "base"),
+            new Layer("health", "consensus", "base"),
             new Layer(
                     "alerts",
                     "packages",

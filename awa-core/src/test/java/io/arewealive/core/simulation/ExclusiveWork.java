@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.failover.jobs.rules.JobDecision;
+import io.arewealive.node.NodeId;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.function.BooleanSupplier;
 final class ExclusiveWork {
     /** When each kind of work has last begun or been renewed. */
     final Map<String, Long> workedNanos = new HashMap<>();
+
+    final Map<NodeId, Long> workedNanosByNode = new HashMap<>();
 
     private final World world;
     private final Map<Long, Holder> holders = new TreeMap<>();
@@ -38,6 +41,7 @@ final class ExclusiveWork {
     /** Reports that a process has acquired or renewed the right to work. */
     void begins(SimProcess process, String name, long token, BooleanSupplier works) {
         workedNanos.put(name, world.cluster.nanos());
+        workedNanosByNode.put(process.host.id, world.cluster.nanos());
         var holder = new Holder(process, process.host.epoch, name, token, works);
         Holder before = holders.put(token, holder);
         assertTrue(

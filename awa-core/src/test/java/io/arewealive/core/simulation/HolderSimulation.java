@@ -3,11 +3,16 @@ package io.arewealive.core.simulation;
 import static io.arewealive.core.simulation.Simulation.MILLI;
 import static io.arewealive.core.simulation.Simulation.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.consensus.CommandResult;
+import io.arewealive.core.consensus.health.ClusterHealth;
+import io.arewealive.core.consensus.health.DescribedNode;
+import io.arewealive.core.consensus.health.NodeDescription;
+import io.arewealive.core.consensus.health.RandomHealth;
 import io.arewealive.core.consensus.keyvalue.KvState;
 import io.arewealive.core.consensus.keyvalue.WriteContext;
 import io.arewealive.core.consensus.raft.Epoch;
@@ -21,6 +26,8 @@ import io.arewealive.kv.KvChange;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Fitness;
+import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -50,12 +58,16 @@ final class HolderSimulation extends World {
     private final List<Runnable> repairs = new ArrayList<>();
     private boolean haveFaultsEnded;
 
+    /** Chooses the health of the processes; empty if they have no health checks. */
+    private Optional<SplittableRandom> health = Optional.empty();
+
     /** A process with its own copy of the store, which may lag behind. */
     private final class Application extends SimProcess {
         private final KvState copy = new KvState();
         private int applied;
         private boolean isCutOff;
         private boolean isKilled;
+        private NodeDescription description = NodeDescription.NONE;
 
         /** Whether its writes are applied, but it receives neither their outcomes nor any change. */
         private boolean isLagging;
@@ -92,8 +104,8 @@ final class HolderSimulation extends World {
         }
 
         void publish() {
-            List<NodeStatus> nodes =
-                    applications.stream().map(each -> each.rowFor(this)).toList();
+            List<NodeStatus> nodes = withHealth(
+                    applications.stream().map(each -> each.rowFor(this)).toList());
             var status = new ClusterStatus(
                     "test",
                     context.wall().get(),
@@ -128,6 +140,16 @@ final class HolderSimulation extends World {
             this.work.snapshotChanged();
         }
 
+        private List<NodeStatus> withHealth(List<NodeStatus> rows) {
+            List<NodeInfo> infos = new ClusterHealth(IntStream.range(0, rows.size())
+                            .mapToObj(i -> DescribedNode.of(rows.get(i), applications.get(i).description, true))
+                            .toList())
+                    .infos();
+            return IntStream.range(0, rows.size())
+                    .mapToObj(i -> rows.get(i).with(infos.get(i)))
+                    .toList();
+        }
+
         private NodeStatus rowFor(Application viewer) {
             boolean isOnline = viewer == this || !(isKilled || isCutOff || viewer.isCutOff || host.frozen);
             return NodeStatus.COLUMNS.with(
@@ -149,12 +171,25 @@ final class HolderSimulation extends World {
         this.tested = tested;
     }
 
+    /** Gives the processes health checks with random results. The last results stay when the other faults have ended. */
+    HolderSimulation withHealthChecks() {
+        health = Optional.of(new SplittableRandom(seed));
+        return this;
+    }
+
+    private void changeHealth(SplittableRandom choice) {
+        applications.stream()
+                .filter(each -> choice.nextInt(3) == 0)
+                .forEach(each -> each.description = RandomHealth.description(choice));
+    }
+
     HolderSimulation run() {
         try {
             IntStream.rangeClosed(1, random.nextInt(1, 4))
                     .forEach(number ->
                             start(new SimHost(LocalCluster.id(number), LocalCluster.node(number), new MemoryDisk())));
             for (int left = 20; left > 0; left--) {
+                health.ifPresent(this::changeHealth);
                 applications.forEach(Application::publish);
                 cluster.run(Duration.ofMillis(random.nextInt(Plan.any(random, 30, 2_000, 6_000))));
                 inject(any(applications), random.nextLong(Plan.any(random, 2, 9) * SECOND));
@@ -244,7 +279,9 @@ final class HolderSimulation extends World {
     private void checkRecovery() {
         haveFaultsEnded = true;
         cluster.runUntil(Duration.ofSeconds(10), "the repairs", repairs::isEmpty);
-        cluster.run(Duration.ofSeconds(17));
+        health.ifPresent(this::changeHealth);
+        health.ifPresent(any -> applications.forEach(Application::publish));
+        cluster.run(Duration.ofSeconds(health.isPresent() ? 50 : 17));
         long since = cluster.nanos();
         applications.forEach(each -> each.work.interruptions = 0);
         cluster.run(Duration.ofSeconds(8));
@@ -252,6 +289,21 @@ final class HolderSimulation extends World {
             assertEquals(0, each.work.interruptions, "interruptions without a fault");
             each.work.names.forEach(
                     name -> assertTrue(work.workedNanos.getOrDefault(name, 0L) > since, "no node works on " + name));
+        }
+        checkAvoidance(since);
+    }
+
+    /** An avoided process does no work that a fit process can do. */
+    private void checkAvoidance(long since) {
+        List<NodeStatus> nodes = applications.get(0).host.snapshot().status().nodes();
+        if (nodes.stream().anyMatch(node -> node.info().fitness() == Fitness.FIT)) {
+            for (NodeStatus node : nodes) {
+                boolean isAvoided = node.info().fitness() == Fitness.AVOIDED;
+                trace.reached("process avoided", isAvoided);
+                assertFalse(
+                        isAvoided && work.workedNanosByNode.getOrDefault(node.id(), 0L) > since,
+                        "an avoided process works");
+            }
         }
     }
 

@@ -39,6 +39,20 @@ class HolderSimulationTest {
                         400));
     }
 
+    @Test
+    void healthChecksMoveWorkButNeverStopIt() {
+        var states = new RareStates(Map.of("process avoided", 100));
+        int seeds = Effort.of(60, 1_000);
+        for (int seed = seeds; seed > 0; seed--) {
+            Plan.Work kind = seed % 2 == 0 ? Plan.Work.JOBS : Plan.Work.LEADERSHIPS;
+            states.add(new HolderSimulation(seed, Trace.Detail.NONE, kind)
+                    .withHealthChecks()
+                    .run()
+                    .trace);
+        }
+        assertEquals(List.of(), states.missing(seeds), "states that the simulation no longer reaches");
+    }
+
     private void run(Plan.Work kind, Map<String, Integer> minima) {
         if (replayed != null) {
             new HolderSimulation(replayed, Trace.Detail.EVENTS, kind).run();

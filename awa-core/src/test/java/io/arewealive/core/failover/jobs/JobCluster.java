@@ -54,6 +54,7 @@ final class JobCluster {
         boolean isConnected = true;
         boolean hasAllRecords = true;
         boolean isAlone;
+        boolean isAvoided;
 
         /** The kinds of writes that are lost, with an unknown outcome. */
         final Set<Class<?>> lost = new HashSet<>();
@@ -108,7 +109,7 @@ final class JobCluster {
         }
 
         private JobSnapshot.Member member() {
-            return new JobSnapshot.Member(name, state, isEarlierVersion, false);
+            return new JobSnapshot.Member(name, state, isEarlierVersion, isAvoided);
         }
 
         /** Like the real thread, it sleeps until something changes or the rules have asked for it. */

@@ -341,6 +341,64 @@ class BalancingGroupTest {
         }
     }
 
+    @Test
+    void avoidedInstanceHandsOverAfterTheGracePeriodAndGetsItsShareBackWhenItIsFit() {
+        partitions = 6;
+        Instance sick = start();
+        Instance unknown = start();
+        Instance fit = start();
+        fit.fitness = Fitness.FIT;
+        run(30);
+        assertEven();
+
+        sick.fitness = Fitness.AVOIDED;
+        run(28);
+        assertEquals(2, sick.count());
+        run(30);
+        assertEquals(List.of(0, 3, 3), List.of(sick.count(), unknown.count(), fit.count()));
+
+        sick.fitness = Fitness.IMPAIRED;
+        run(60);
+        assertEquals(0, sick.count());
+
+        sick.fitness = Fitness.FIT;
+        run(30);
+        assertEven();
+    }
+
+    @Test
+    void avoidedInstanceKeepsItsTasksUnlessAnotherIsKnownToBeUp() {
+        partitions = 4;
+        Instance sick = start();
+        Instance other = start();
+        run(30);
+        sick.fitness = Fitness.AVOIDED;
+
+        for (Fitness fitness : List.of(Fitness.UNKNOWN, Fitness.IMPAIRED)) {
+            other.fitness = fitness;
+            run(60);
+            assertEquals(2, sick.count(), fitness.toString());
+        }
+    }
+
+    @Test
+    void flappingCheckMovesNoTask() {
+        partitions = 4;
+        Instance flapping = start();
+        start().fitness = Fitness.FIT;
+        run(30);
+        int before = elections;
+
+        for (int round = 0; round < 5; round++) {
+            flapping.fitness = Fitness.AVOIDED;
+            run(20);
+            flapping.fitness = Fitness.IMPAIRED;
+            run(5);
+        }
+
+        assertEquals(before, elections);
+    }
+
     private List<Severity> severities(Instance... online) {
         return problems(online).stream().map(Problem::severity).toList();
     }
@@ -400,6 +458,7 @@ class BalancingGroupTest {
         final String name = id.toString();
         final LeadershipRules rules = new LeadershipRules(1, name, TIMING);
         boolean isInMaintenance;
+        Fitness fitness = Fitness.UNKNOWN;
         Predicate<String> fails = task -> false;
         int stopSeconds;
         long busyUntilNanos;
@@ -427,7 +486,7 @@ class BalancingGroupTest {
         ClusterSnapshot snapshot() {
             Map<NodeId, ObservedNode> nodes = new TreeMap<>();
             instances.forEach(each -> nodes.put(
-                    each.id, new ObservedNode(each.name, true, false, each.isInMaintenance, false, Fitness.UNKNOWN)));
+                    each.id, new ObservedNode(each.name, true, false, each.isInMaintenance, false, each.fitness)));
             return new ClusterSnapshot(
                     id, name, true, LeadershipStates.of(records.snapshot()).leaderships(), nodes, true);
         }

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.leadership;
 
-import io.arewealive.status.Fitness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +16,7 @@ import io.arewealive.core.failover.leadership.rules.LeadershipRules;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.core.records.RecordCache;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import io.arewealive.testkit.Effort;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.arewealive.core.failover.leadership.rules;
 
-import io.arewealive.status.Fitness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,6 +9,7 @@ import io.arewealive.command.CommandId;
 import io.arewealive.command.Outcome;
 import io.arewealive.core.failover.lease.rules.LeaseTiming;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.Fitness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -110,7 +110,8 @@ class LeadershipRulesTest {
                                 SELF,
                                 new ClusterSnapshot.ObservedNode("db-1", true, true, false, false, Fitness.UNKNOWN),
                                 other,
-                                new ClusterSnapshot.ObservedNode("db-2", isOnline, false, false, false, Fitness.UNKNOWN)),
+                                new ClusterSnapshot.ObservedNode(
+                                        "db-2", isOnline, false, false, false, Fitness.UNKNOWN)),
                         true);
 
                 List<LeadershipDecision> first = rules.decide(snapshot, 0, Instant.EPOCH);
