@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <pre>{@code
  * awa.monitoring().addService(
- *         Service.named("web-1.queue"),
+ *         Service.named("queue"),
  *         (now, timeout) -> queue.size() < 1_000
  *                 ? Finding.RUNNING
  *                 : Finding.of(StateCode.WRONG_ANSWER, queue.size() + " orders wait"));
@@ -29,8 +29,10 @@ import java.util.List;
 public interface Monitoring {
 
     /**
-     * Starts monitoring a service. Replaces any service of the same name that was added earlier on this node. If
-     * several nodes have a service of this name, one of them monitors it at a time.
+     * Starts monitoring a service. Replaces any service of the same name that was added earlier on this node.
+     *
+     * <p>If the service has no {@linkplain Service#withHost host}, every node that adds it calls its own probe, and the
+     * worst result counts. Otherwise, one of these nodes monitors it at a time.
      *
      * @return a registration that stops the monitoring on this node when closed. The service disappears from the
      *     cluster once no node has it

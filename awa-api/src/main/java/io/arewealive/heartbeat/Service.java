@@ -6,9 +6,8 @@ import java.time.Duration;
 /**
  * A service to monitor.
  *
- * @param name identifies the service in the whole cluster: nodes that use the same name mean the same service. For a
- *     service that belongs to one instance, include the name of the instance. 1 to 64 letters, digits, {@code .},
- *     {@code _} and {@code -}
+ * @param name identifies the service in the whole cluster: nodes that use the same name mean the same service. 1 to
+ *     64 letters, digits, {@code .}, {@code _} and {@code -}
  * @param kind the purpose of the service, for example {@code db}
  * @param mode its type, for example {@code mariadb}
  * @param role its role among services of the same kind; {@code na} if not applicable

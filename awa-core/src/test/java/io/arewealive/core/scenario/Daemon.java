@@ -64,6 +64,9 @@ public final class Daemon {
     final Set<String> fatalCommands = new HashSet<>();
 
     final Set<String> unreachableFrom = new HashSet<>();
+    /** The states that single nodes find instead of {@link #state}. */
+    final Map<String, Observation> stateOn = new HashMap<>();
+
     final Set<String> local = new HashSet<>();
     Optional<String> packageName = Optional.empty();
     String fingerprint = "";
@@ -72,6 +75,7 @@ public final class Daemon {
     String address = "";
     String port = "";
     boolean isRedis;
+    boolean isPerInstance;
     int probes;
 
     /** What systemd reports; null if the commands name no unit. */
@@ -152,7 +156,9 @@ public final class Daemon {
                     actions,
                     Duration.ofSeconds(ACTION_TIMEOUT),
                     fingerprint,
-                    unit == null ? handling : handling.withUnits(() -> unit)));
+                    isPerInstance
+                            ? Handling.ofInstance(node.name)
+                            : unit == null ? handling : handling.withUnits(() -> unit)));
         }
         return this;
     }
@@ -198,7 +204,7 @@ public final class Daemon {
                 failingProbes--;
                 return WRONG;
             }
-            return unreachableFrom.contains(node.name) ? HUNG : state;
+            return unreachableFrom.contains(node.name) ? HUNG : stateOn.getOrDefault(node.name, state);
         };
     }
 

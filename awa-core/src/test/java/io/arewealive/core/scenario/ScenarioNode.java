@@ -10,6 +10,7 @@ import io.arewealive.core.base.wire.Protocol;
 import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.execution.ActionExecutor;
+import io.arewealive.core.fleet.monitor.DefinitionSource;
 import io.arewealive.core.fleet.monitor.MonitorLoop;
 import io.arewealive.core.fleet.probe.Background;
 import io.arewealive.core.fleet.registry.ServiceProblems;
@@ -112,6 +113,11 @@ public final class ScenarioNode {
     public void monitor(ServiceDefinition definition) {
         definitions.add(definition);
         program.monitor.add(definition);
+    }
+
+    /** Monitors the definitions of a source, like the services that were added to the store. */
+    void follow(DefinitionSource source) {
+        program.monitor.addSource("stored", source);
     }
 
     public ControllerContext context() {

@@ -17,6 +17,7 @@ import io.arewealive.core.fleet.rules.RepeatedDemotions;
 import io.arewealive.core.fleet.rules.TargetController;
 import io.arewealive.core.fleet.rules.TargetDecision;
 import io.arewealive.core.fleet.service.CheckRepair;
+import io.arewealive.core.fleet.service.Fault;
 import io.arewealive.core.fleet.service.Observation;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.RestartRecord;
@@ -71,7 +72,8 @@ public final class MonitorLoop {
      * The inputs of this node's {@link Prober} record. The record is rebuilt and compared only when they change,
      * because comparing a thousand services every second would be expensive.
      */
-    private record ProberInputs(long revision, long changes, String name, Set<String> unreachable) {}
+    private record ProberInputs(
+            long revision, long changes, String name, Set<String> unreachable, Map<String, Fault> faults) {}
 
     /**
      * Creates the loop.
@@ -175,7 +177,7 @@ public final class MonitorLoop {
         if (canWrite && isFirstProber(view)) {
             isolation.accept(
                     "the deletion of obsolete states",
-                    () -> ObsoleteRecords.of(view).forEach(this::write));
+                    () -> ObsoleteRecords.of(view, all).forEach(this::write));
         }
         for (TargetController target : targets.all()) {
             if (canWrite) {
@@ -212,7 +214,8 @@ public final class MonitorLoop {
                 record.map(StoredRecord::revision).orElse(0L),
                 targets.changes(),
                 view.status().viewer(),
-                unreachable);
+                unreachable,
+                targets.faults());
         if (verified.equals(Optional.of(inputs))) {
             return true;
         }
@@ -243,8 +246,9 @@ public final class MonitorLoop {
         return false;
     }
 
+    /** Returns true if this node deletes the obsolete records. Any node does so while no prober is online. */
     private static boolean isFirstProber(FleetView view) {
-        return view.records().probers().isEmpty()
+        return view.available().isEmpty()
                 || view.available().stream()
                         .map(Prober::node)
                         .min(Comparator.naturalOrder())

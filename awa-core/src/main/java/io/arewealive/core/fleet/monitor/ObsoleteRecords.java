@@ -9,6 +9,7 @@ import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.ServiceEvents;
+import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.core.records.RecordUpdates.Change;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.NodeStatus;
@@ -28,7 +29,7 @@ final class ObsoleteRecords {
     private ObsoleteRecords() {}
 
     /** Returns the changes that delete the obsolete records, by record key. */
-    static Map<String, Change> of(FleetView view) {
+    static Map<String, Change> of(FleetView view, RecordSnapshot all) {
         RegistrySnapshot records = view.records();
         Map<String, Change> deletions = new LinkedHashMap<>();
         Set<NodeId> nodes = view.status().nodes().stream().map(NodeStatus::id).collect(Collectors.toSet());
@@ -37,7 +38,7 @@ final class ObsoleteRecords {
             Optional<Prober> prober = stored.record().filter(each -> nodes.contains(each.node()));
             if (prober.isPresent()) {
                 prober.get().services().stream()
-                        .filter(key -> Level.of(key) != Level.CHECKS)
+                        .filter(key -> Level.of(key) != Level.CHECKS && !isDeleted(key, prober.get(), all))
                         .forEach(known::add);
             } else {
                 deletions.put(
@@ -70,6 +71,16 @@ final class ObsoleteRecords {
             }
         });
         return deletions;
+    }
+
+    /**
+     * Returns true if a node knows a service only from a stored definition that has been deleted. A node that is offline
+     * still lists such a service.
+     */
+    private static boolean isDeleted(String key, Prober prober, RecordSnapshot all) {
+        return prober.stored().contains(key)
+                && all.isComplete()
+                && all.revision(ServiceRecords.DEFINITIONS, Level.nameIn(key)) == 0;
     }
 
     /**

@@ -4,7 +4,9 @@ import io.arewealive.core.base.thread.ElasticExecutor;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.controller.ControllerContext;
 import io.arewealive.core.fleet.registry.ServiceRecords;
+import io.arewealive.core.fleet.service.Handling;
 import io.arewealive.core.fleet.service.ServiceDefinition;
+import io.arewealive.core.fleet.service.ServiceHosts;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.heartbeat.InstanceProvider;
 import io.arewealive.heartbeat.Probe;
@@ -31,6 +33,7 @@ public final class ServiceMonitor implements AutoCloseable {
     private static final Duration PROVIDER_TIMEOUT = Duration.ofSeconds(30);
 
     private final ControllerContext context;
+    private final String node;
     private final Set<String> configured;
     private final Map<String, ServiceDefinition> added = new ConcurrentHashMap<>();
     private final ElasticExecutor probeThreads;
@@ -53,6 +56,7 @@ public final class ServiceMonitor implements AutoCloseable {
             Predicate<String> mayStop,
             ControllerContext context) {
         this.context = context;
+        this.node = threads.node();
         this.configured = definitions.stream().map(ServiceDefinition::key).collect(Collectors.toUnmodifiableSet());
         this.probeThreads = new ElasticExecutor(threads.factory("awa-probe-" + threads.node()), MAX_SERVICES, 0);
         this.thread = threads.restarting("awa-service-monitor-" + threads.node(), this::run);
@@ -72,10 +76,14 @@ public final class ServiceMonitor implements AutoCloseable {
     /** See {@link io.arewealive.heartbeat.Monitoring#addService}. */
     public Registration add(Service service, Probe probe) {
         var definition = new ServiceDefinition(service, probe);
+        return add(ServiceHosts.isLoopback(service.host()) ? definition.with(Handling.ofInstance(node)) : definition);
+    }
+
+    private Registration add(ServiceDefinition definition) {
         String key = definition.key();
         if (configured.contains(key)) {
-            throw new IllegalArgumentException(
-                    "the settings of this node already contain a service " + service.name() + "; choose another name");
+            throw new IllegalArgumentException("the settings of this node already contain a service "
+                    + definition.name() + "; choose another name");
         }
         if (configured.size() + added.size() >= MAX_SERVICES && !added.containsKey(key)) {
             throw new IllegalArgumentException(
@@ -93,9 +101,9 @@ public final class ServiceMonitor implements AutoCloseable {
     /** See {@link io.arewealive.heartbeat.Monitoring#addMachines}. */
     public Registration add(String name, InstanceProvider provider, Duration interval) {
         var provided = new ProviderInstances(name, provider, interval, context);
-        Registration asked = add(
+        Registration asked = add(new ServiceDefinition(
                 Service.named(name).withKind("instances", "provider").withInterval(interval, PROVIDER_TIMEOUT, 0),
-                provided);
+                provided));
         loop.addSource(name, provided);
         return () -> {
             loop.removeSource(name, provided);

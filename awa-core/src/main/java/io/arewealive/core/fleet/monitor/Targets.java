@@ -1,6 +1,7 @@
 package io.arewealive.core.fleet.monitor;
 
 import io.arewealive.core.fleet.rules.TargetController;
+import io.arewealive.core.fleet.service.Fault;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.LocalCheck;
 import io.arewealive.core.fleet.service.Prober;
@@ -128,6 +129,15 @@ final class Targets {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns this instance's faults of the targets that each instance probes itself. */
+    SortedMap<String, Fault> faults() {
+        SortedMap<String, Fault> faults = new TreeMap<>();
+        all().stream()
+                .filter(target -> target.fault() != Fault.NONE)
+                .forEach(target -> faults.put(target.definition().key(), target.fault()));
+        return faults;
+    }
+
     /**
      * Builds this node's {@link Prober} record, which tells the cluster which targets the node knows and which actions
      * it can run.
@@ -160,6 +170,10 @@ final class Targets {
                 actions,
                 fingerprints,
                 Optional.of(unreachable),
-                Optional.of(new Prober.Bindings(local, packages)));
+                Optional.of(new Prober.Bindings(local, packages)),
+                byKey.keySet().stream()
+                        .filter(key -> Level.of(key) == Level.SERVICES && !ownKeys.contains(key))
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                Optional.of(faults()));
     }
 }

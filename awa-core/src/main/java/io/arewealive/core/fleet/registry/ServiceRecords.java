@@ -3,6 +3,7 @@ package io.arewealive.core.fleet.registry;
 import io.arewealive.check.CheckSeal;
 import io.arewealive.core.fleet.service.DesiredServiceState;
 import io.arewealive.core.fleet.service.DesiredServiceState.Acknowledgement;
+import io.arewealive.core.fleet.service.Fault;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.NodeNames;
 import io.arewealive.core.fleet.service.Observation;
@@ -234,6 +235,12 @@ public final class ServiceRecords {
                                                 new TreeSet<>(bindings.local().getOrDefault(key, Set.of()))))
                                         .toList())
                         .putObject("packages", nested -> bindings.packages().forEach(nested::put)));
+        if (!prober.stored().isEmpty()) {
+            fields.put("stored", List.copyOf(prober.stored()));
+        }
+        prober.faults()
+                .ifPresent(faults -> fields.putObject(
+                        "faults", nested -> faults.forEach((key, fault) -> nested.put(key, Words.of(fault)))));
     }
 
     private static Prober prober(RecordFields fields) {
@@ -256,7 +263,15 @@ public final class ServiceRecords {
                 actionsByKey,
                 fingerprints,
                 fields.has("unreachable") ? Optional.of(new TreeSet<>(fields.texts("unreachable"))) : Optional.empty(),
-                fields.has("local") ? Optional.of(bindings(fields, services)) : Optional.empty());
+                fields.has("local") ? Optional.of(bindings(fields, services)) : Optional.empty(),
+                new TreeSet<>(fields.has("stored") ? fields.texts("stored") : List.of()),
+                fields.findObject("faults").map(ServiceRecords::faults));
+    }
+
+    private static SortedMap<String, Fault> faults(RecordFields fields) {
+        SortedMap<String, Fault> faults = new TreeMap<>();
+        fields.names().forEach(key -> faults.put(key, fields.word(key, Fault.class)));
+        return faults;
     }
 
     private static Prober.Bindings bindings(RecordFields fields, List<String> services) {

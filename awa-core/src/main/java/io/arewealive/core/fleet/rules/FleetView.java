@@ -4,6 +4,7 @@ import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.fleet.action.ActionType;
 import io.arewealive.core.fleet.action.ActionsSnapshot;
 import io.arewealive.core.fleet.registry.RegistrySnapshot;
+import io.arewealive.core.fleet.service.Fault;
 import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.records.RecordSnapshot;
 import io.arewealive.status.ClusterStatus;
@@ -73,6 +74,20 @@ public final class FleetView {
         return Prober.of(key, available)
                 .filter(prober -> prober.node().equals(status.viewerId()))
                 .isPresent();
+    }
+
+    /** Returns the fault that this node has stored for a target. */
+    Fault storedFault(String key) {
+        return available.stream()
+                .filter(prober -> prober.node().equals(status.viewerId()))
+                .map(prober -> prober.faultOf(key))
+                .findFirst()
+                .orElse(Fault.NONE);
+    }
+
+    /** Returns whether this node has a maintenance window of its own. */
+    boolean isDrained() {
+        return status.nodes().stream().anyMatch(node -> node.id().equals(status.viewerId()) && node.isDrained());
     }
 
     /** Returns whether any node can promote another service in the given service's group. */

@@ -2,8 +2,10 @@ package io.arewealive.core.fleet.rules;
 
 import io.arewealive.core.fleet.registry.KnownCauses;
 import io.arewealive.core.fleet.service.CheckRepair;
+import io.arewealive.core.fleet.service.Fault;
 import io.arewealive.core.fleet.service.Level;
 import io.arewealive.core.fleet.service.Observation;
+import io.arewealive.core.fleet.service.Prober;
 import io.arewealive.core.fleet.service.RestartRecord;
 import io.arewealive.core.fleet.service.ServiceDefinition;
 import io.arewealive.core.fleet.service.ServiceHosts;
@@ -24,7 +26,8 @@ import java.util.OptionalLong;
  * thread-safe.
  *
  * <p>One node at a time <em>reports</em> a target, which means that it stores the target's state. The node that
- * restarts a service also probes it, because a repair needs evidence from the service's own host.
+ * restarts a service also probes it, because a repair needs evidence from the service's own host. A probe that examines
+ * its own instance is called on every node, and the node with the worst result reports it.
  *
  * <p>For example, with two retries, a failure is confirmed when three probes fail, one second apart. For a service, the
  * failure is then stored and a restart follows. For a check, the repair action runs first, and the failure is stored
@@ -42,6 +45,7 @@ public final class TargetController {
     private ProbeResults results;
     private StateReports reports;
     private ReplicationReports replication;
+    private Fault fault = Fault.NONE;
     private boolean isReporter;
     private boolean isRestarter;
     private boolean awaitsEndOfPause;
@@ -82,7 +86,13 @@ public final class TargetController {
             reports = new StateReports(definition, mayStop);
         }
         results.confirmed().ifPresent(found -> crossCheck.takeBackIfReached(found, view));
-        boolean isProbed = isReporter || isRestarter || isUnreachable();
+        if (definition.handling().isPerInstance()) {
+            fault = findFault(view);
+        }
+        boolean isProbed = isReporter
+                || isRestarter
+                || isUnreachable()
+                || definition.handling().isPerInstance();
         if (!isProbed && lastProbeNanos.isPresent()) {
             results = new ProbeResults(definition.service().retries());
             repairs.startOver();
@@ -91,6 +101,27 @@ public final class TargetController {
             failingSinceNanos = OptionalLong.empty();
         }
         return isProbed;
+    }
+
+    private Fault findFault(FleetView view) {
+        if (view.isDrained()) {
+            return Fault.NONE; // a failure during maintenance must not hide the results of the other instances
+        }
+        Fault found = results.confirmed().map(Fault::of).orElse(Fault.NONE);
+        if (found != Fault.NONE || fault == Fault.NONE) {
+            return found;
+        }
+        boolean isSteady = view.records()
+                .state(definition.key())
+                .filter(record -> record.code() != StateCode.RUNNING
+                        || record.steadyFrom().isAfter(view.now()))
+                .isEmpty();
+        return isSteady ? Fault.NONE : Fault.RECOVERED;
+    }
+
+    /** Returns this instance's result for a target that each instance probes itself. */
+    public Fault fault() {
+        return fault;
     }
 
     /** Returns true if this node has handed the target over to other nodes because it could not reach the target. */
@@ -187,7 +218,7 @@ public final class TargetController {
         }
         if (canWrite && isReporter && !repairs.mayForestallAlarm()) {
             confirmed
-                    .filter(found -> !crossCheck.isHandedOver(found, view))
+                    .filter(found -> !crossCheck.isHandedOver(found, view) && isFaultStored(view))
                     .flatMap(found -> replication.addTo(
                             reports.next(repairs.describe(found, view.now()), failedDependency, view, nanos),
                             view,
@@ -195,6 +226,14 @@ public final class TargetController {
                     .ifPresent(change -> decisions.add(new TargetDecision.Store(change)));
         }
         return decisions;
+    }
+
+    /**
+     * Returns true if this node's {@link Prober} record shows its current fault. Until then, it is open which node
+     * reports. For example, this node must not report its recovery while another instance still fails.
+     */
+    private boolean isFaultStored(FleetView view) {
+        return !definition.handling().isPerInstance() || view.storedFault(definition.key()) == fault;
     }
 
     private boolean isRepairBlocked() {

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param units queries systemd, if the service's commands name units; the call blocks
  * @param endpoint the address for alerts, and the port for commands
  * @param isRedis whether the service has the {@code redis} probe
+ * @param isPerInstance whether the probe examines its own process, so that every node with the service must call it
  */
 public record Handling(
         Set<String> local,
@@ -27,7 +28,8 @@ public record Handling(
         Optional<String> repairedService,
         Optional<Supplier<UnitState>> units,
         Endpoint endpoint,
-        boolean isRedis) {
+        boolean isRedis,
+        boolean isPerInstance) {
 
     public static final String PROBE = "probe";
 
@@ -49,24 +51,57 @@ public record Handling(
                 Optional.empty(),
                 Optional.empty(),
                 Endpoint.UNKNOWN,
+                false,
                 false);
     }
 
     public static Handling ofCheck(Optional<CheckRepair> action, Optional<String> repairedService) {
         return new Handling(
-                Set.of(), false, Optional.empty(), action, repairedService, Optional.empty(), Endpoint.UNKNOWN, false);
+                Set.of(),
+                false,
+                Optional.empty(),
+                action,
+                repairedService,
+                Optional.empty(),
+                Endpoint.UNKNOWN,
+                false,
+                false);
+    }
+
+    /** Returns the handling of an application's probe that examines the instance with the given name. */
+    public static Handling ofInstance(String node) {
+        return new Handling(
+                Set.of(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new Endpoint("on " + node, ""),
+                false,
+                true);
     }
 
     public Handling withUnits(Supplier<UnitState> query) {
         return new Handling(
-                local, restarts, packageName, action, repairedService, Optional.of(query), endpoint, isRedis);
+                local,
+                restarts,
+                packageName,
+                action,
+                repairedService,
+                Optional.of(query),
+                endpoint,
+                isRedis,
+                isPerInstance);
     }
 
     public Handling withEndpoint(Endpoint other) {
-        return new Handling(local, restarts, packageName, action, repairedService, units, other, isRedis);
+        return new Handling(
+                local, restarts, packageName, action, repairedService, units, other, isRedis, isPerInstance);
     }
 
     public Handling withRedis(boolean other) {
-        return new Handling(local, restarts, packageName, action, repairedService, units, endpoint, other);
+        return new Handling(
+                local, restarts, packageName, action, repairedService, units, endpoint, other, isPerInstance);
     }
 }

@@ -28,6 +28,9 @@ import java.util.TreeSet;
  * @param unreachable the keys of the services that the node cannot reach, although another node might; empty if the
  *     node's version does not report them
  * @param bindings the host and package bindings; empty if the node's version does not report them
+ * @param stored the keys of the services that the node knows only from their stored definitions
+ * @param faults the faults of the services that each instance probes itself, by key; contains no {@link Fault#NONE}.
+ *     Empty if the node's version does not report them
  */
 public record Prober(
         NodeId node,
@@ -37,7 +40,9 @@ public record Prober(
         SortedMap<String, List<String>> actions,
         SortedMap<String, String> fingerprints,
         Optional<SortedSet<String>> unreachable,
-        Optional<Bindings> bindings) {
+        Optional<Bindings> bindings,
+        SortedSet<String> stored,
+        Optional<SortedMap<String, Fault>> faults) {
 
     /**
      * Describes how a node's services are bound to its host and to failover packages. Both maps use the service key.
@@ -57,6 +62,8 @@ public record Prober(
         actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
         fingerprints = Collections.unmodifiableSortedMap(new TreeMap<>(fingerprints));
         unreachable = unreachable.map(keys -> Collections.unmodifiableSortedSet(new TreeSet<>(keys)));
+        stored = Collections.unmodifiableSortedSet(new TreeSet<>(stored));
+        faults = faults.map(byKey -> Collections.unmodifiableSortedMap(new TreeMap<>(byKey)));
     }
 
     /** Returns true if this node can run the given action on the resource with the given key. */
@@ -83,22 +90,27 @@ public record Prober(
         return unreachable.filter(keys -> keys.contains(key)).isPresent();
     }
 
+    public Fault faultOf(String key) {
+        return faults.map(byKey -> byKey.get(key)).orElse(Fault.NONE);
+    }
+
     /**
-     * Returns the node that monitors a service. The node is chosen by rendezvous hashing among the nodes that can reach
-     * the service, or among all nodes if none can. All nodes get the same result without communication, and the
-     * services of a failed node are spread over the remaining nodes ("A Name-Based Mapping Scheme for Rendezvous",
-     * Thaler and Ravishankar, 1996).
+     * Returns the node that reports a service. The node is chosen among the nodes with the highest {@link Fault} that can
+     * reach the service, or among all nodes if none can. Rendezvous hashing gives all nodes the same result without
+     * communication, and spreads the services of a failed node over the remaining nodes ("A Name-Based Mapping Scheme
+     * for Rendezvous", Thaler and Ravishankar, 1996).
      */
     public static Optional<Prober> of(String service, Collection<Prober> available) {
-        // Prefer the nodes that can reach the service. Earlier versions do not report unreachable services. Skip the
-        // preference if a node with such a version knows the service, so that all nodes choose the same monitoring
-        // node.
-        boolean isAgreed = available.stream()
+        List<Prober> candidates = available.stream()
                 .filter(each -> each.services().contains(service))
-                .allMatch(each -> each.unreachable().isPresent());
-        return available.stream()
-                .filter(each -> each.services().contains(service))
-                .max(Comparator.comparing((Prober each) -> !(isAgreed && each.cannotReach(service)))
+                .toList();
+        // Skip a preference if a node's version does not know it, so that all nodes choose the same node.
+        boolean knowsReach =
+                candidates.stream().allMatch(each -> each.unreachable().isPresent());
+        boolean knowsFaults = candidates.stream().allMatch(each -> each.faults().isPresent());
+        return candidates.stream()
+                .max(Comparator.comparing((Prober each) -> knowsFaults ? each.faultOf(service) : Fault.NONE)
+                        .thenComparing(each -> !(knowsReach && each.cannotReach(service)))
                         .thenComparing(each -> RendezvousHash.of(service, each.node()))
                         .thenComparing(Prober::node));
     }

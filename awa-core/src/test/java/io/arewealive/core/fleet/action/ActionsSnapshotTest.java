@@ -353,7 +353,9 @@ class ActionsSnapshotTest {
                                 withLocalCommands.contains(name)
                                         ? Map.of("service/web", Set.of("start", "stop"))
                                         : Map.of(),
-                                Map.of()))))
+                                Map.of())),
+                        new TreeSet<>(),
+                        Optional.empty()))
                 .toList();
         return new ActionsSnapshot(
                 actions,

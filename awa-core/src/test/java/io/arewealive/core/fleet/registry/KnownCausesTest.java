@@ -88,6 +88,8 @@ class KnownCausesTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 Optional.empty(),
+                Optional.empty(),
+                new TreeSet<>(),
                 Optional.empty());
         return new RegistrySnapshot(
                 new TreeMap<>(states),

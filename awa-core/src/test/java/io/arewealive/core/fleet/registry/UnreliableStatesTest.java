@@ -23,6 +23,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +57,9 @@ class UnreliableStatesTest {
                         new TreeMap<>(),
                         Optional.empty(),
                         Optional.of(new Prober.Bindings(
-                                examinesOwnHost ? Map.of("service/web", Set.of(Handling.PROBE)) : Map.of(), Map.of()))))
+                                examinesOwnHost ? Map.of("service/web", Set.of(Handling.PROBE)) : Map.of(), Map.of())),
+                        new TreeSet<>(),
+                        Optional.empty()))
                 .toList();
 
         assertEquals(

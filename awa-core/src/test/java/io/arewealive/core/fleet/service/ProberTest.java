@@ -79,6 +79,8 @@ class ProberTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 Optional.empty(),
+                Optional.empty(),
+                new TreeSet<>(),
                 Optional.empty());
         assertNotEquals(
                 first,
@@ -96,6 +98,8 @@ class ProberTest {
                 each.actions(),
                 each.fingerprints(),
                 Optional.of(each.services()),
+                Optional.empty(),
+                new TreeSet<>(),
                 Optional.empty());
     }
 
@@ -119,6 +123,8 @@ class ProberTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 Optional.of(new TreeSet<>(unreachable)),
+                Optional.empty(),
+                new TreeSet<>(),
                 Optional.empty());
     }
 }
