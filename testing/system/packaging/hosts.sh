@@ -64,6 +64,12 @@ power_off() {
   await "$1 is off" test ! -e "/proc/$(cat "$work/$1.pid")/fd/0"
 }
 
+# shut_down HOST: begins a reboot, at the end of which systemd-nspawn exits.
+shut_down() {
+  on "$1" 'systemctl reboot' || true
+  await "$1 is down" test ! -e "/proc/$(cat "$work/$1.pid")/fd/0"
+}
+
 # on HOST COMMAND: runs a shell command there, as root.
 on() {
   local init
