@@ -58,7 +58,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             IdentityFile file = start(disk, directory, clusterName);
             Disk logDisk = disks.apply(
-                    new RealDisk(LogDirectories.of(directory, file.identity().epoch())));
+                    new RealDisk(LogDirectories.prepare(directory, file.identity().epoch())));
             return new DataDirectory(Optional.of(directory), Optional.of(lock), disk, logDisk, file);
         } catch (IOException | RuntimeException e) {
             StartFailures.release(e, disk, lock);
@@ -142,7 +142,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private Disk logDiskOf(Epoch epoch) throws IOException {
-        Disk next = path.isPresent() ? new RealDisk(LogDirectories.of(path.get(), epoch)) : new MemoryDisk();
+        Disk next = path.isPresent() ? new RealDisk(LogDirectories.prepare(path.get(), epoch)) : new MemoryDisk();
         return LogDirectories.emptied(next);
     }
 

@@ -21,7 +21,7 @@ final class LogDirectories {
      * Returns the directory of an epoch's log, and creates it if it does not exist. Earlier epochs keep their
      * directories. Other users lose their access to the data directory before anything is written to the log.
      */
-    static Path of(Path directory, Epoch epoch) throws IOException {
+    static Path prepare(Path directory, Epoch epoch) throws IOException {
         Path log = Files.createDirectories(
                 directory.resolve(epoch.equals(Epoch.FIRST) ? FIRST : FIRST + "." + epoch.number()));
         DataPermissions.restrict(directory);

@@ -51,7 +51,7 @@ public final class SurvivorDirectory implements AutoCloseable {
         RealDisk disk = new RealDisk(directory);
         try {
             IdentityFile file = IdentityFile.read(disk).orElseThrow();
-            Path log = LogDirectories.of(directory, file.identity().epoch());
+            Path log = LogDirectories.prepare(directory, file.identity().epoch());
             RealDisk logDisk = new RealDisk(log);
             try {
                 LocalizedNames.migrate(logDisk);
@@ -78,7 +78,7 @@ public final class SurvivorDirectory implements AutoCloseable {
 
     /** Returns the directory of the node's log. */
     public Path log() throws IOException {
-        return LogDirectories.of(directory, identity().epoch());
+        return LogDirectories.prepare(directory, identity().epoch());
     }
 
     /**
@@ -89,7 +89,7 @@ public final class SurvivorDirectory implements AutoCloseable {
      */
     public void continueIn(Epoch epoch, SnapshotMeta meta, Bytes data) {
         try {
-            Disk log = LogDirectories.emptied(new RealDisk(LogDirectories.of(directory, epoch)));
+            Disk log = LogDirectories.emptied(new RealDisk(LogDirectories.prepare(directory, epoch)));
             LogDirectories.writeFirstSnapshot(log, meta, data);
             new IdentityFile(identity().withEpoch(epoch), true).write(disk);
         } catch (IOException | RuntimeException e) {
