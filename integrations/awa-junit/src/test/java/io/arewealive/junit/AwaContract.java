@@ -29,6 +29,10 @@ import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.Schedule;
 import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.health.HealthOptions;
+import io.arewealive.health.HealthReporter;
+import io.arewealive.health.HealthResult;
+import io.arewealive.health.HealthState;
 import io.arewealive.kv.Consistency;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvChange;
@@ -42,11 +46,18 @@ import io.arewealive.kv.KvWrite;
 import io.arewealive.kv.Operator;
 import io.arewealive.kv.Reading;
 import io.arewealive.part.Registration;
+import io.arewealive.status.Fitness;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.NodeInfo;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.PeerEvent;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +69,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -86,6 +98,106 @@ abstract class AwaContract {
 
     /** Closes the current result of {@link #awa}. */
     abstract void closeNode();
+
+    @Test
+    void healthCheckIsCalledRepeatedlyAndItsExceptionMeansDown() {
+        var isBroken = new AtomicBoolean();
+        HealthOptions options =
+                HealthOptions.DEFAULT.withInterval(Duration.ofMillis(100)).withTimeout(LIMIT);
+        HealthReporter check = awa().healthCheck("mail", options, () -> {
+            if (isBroken.get()) {
+                throw new IllegalStateException("refused");
+            }
+            return HealthResult.degraded("slow");
+        });
+        letLeasesRun(SECOND);
+        awaitCheck("mail", "DEGRADED WARNING slow");
+
+        isBroken.set(true);
+        letLeasesRun(SECOND);
+        awaiting().until(() -> info().health() == HealthState.DOWN);
+        assertEquals(List.of("mail"), info().failingChecks());
+
+        check.close();
+        awaitCheck("mail");
+        assertEquals(HealthState.UNKNOWN, info().health());
+    }
+
+    @Test
+    void pushedResultIsPublishedWithoutQuorumAndKeepsTheOnlyPublisherReady() throws Exception {
+        HealthReporter queue = awa().healthReporter("queue", HealthOptions.DEFAULT.asEssential());
+        awaitCheck("queue", "UNKNOWN INFO");
+        queue.report(HealthResult.UP);
+        awaiting().until(() -> info().fitness() == Fitness.FIT);
+
+        withoutQuorum(() -> {
+            queue.report(HealthResult.down("no route to amqp://shop:secret@queue.test"));
+            awaiting().until(() -> info().health() == HealthState.DOWN);
+            assertEquals(Fitness.IMPAIRED, info().fitness());
+            assertTrue(info().isReady());
+            String text = awa().status().sections().of(Section.HEALTH_CHECKS).get(0).text();
+            assertTrue(text.startsWith("no route") && !text.contains("secret"), text);
+            return true;
+        });
+        awaiting()
+                .until(() -> awa().status().problems().stream()
+                        .anyMatch(problem -> problem.code() == ProblemCode.HEALTH_CHECK_FAILED));
+
+        queue.close();
+        queue.report(HealthResult.UP);
+        awaitCheck("queue");
+    }
+
+    @Test
+    void invalidDuplicateAndExcessHealthChecksAreRefused() {
+        assertThrows(IllegalArgumentException.class, () -> awa().healthReporter("a b", HealthOptions.DEFAULT));
+        List<HealthReporter> checks = new ArrayList<>();
+        checks.add(awa().healthReporter("limit-0", HealthOptions.DEFAULT));
+        assertThrows(IllegalArgumentException.class, () -> awa().healthReporter("limit-0", HealthOptions.DEFAULT));
+        while (checks.size() < 64) {
+            checks.add(awa().healthReporter("limit-" + checks.size(), HealthOptions.DEFAULT));
+        }
+        assertThrows(IllegalArgumentException.class, () -> awa().healthReporter("limit-64", HealthOptions.DEFAULT));
+
+        checks.forEach(HealthReporter::close);
+        awaiting().until(() -> awa().status().sections().of(Section.HEALTH_CHECKS).isEmpty());
+    }
+
+    @Test
+    void tagsSelectPeersAndReachPeerListeners() throws InterruptedException {
+        awaiting().until(() -> info().isReady());
+        String own = name();
+        BlockingQueue<String> events = new LinkedBlockingQueue<>();
+        Registration listener = awa().addPeerListener(event -> {
+            if (event.node().name().equals(own) && event.type() != PeerEvent.Type.HEALTH_CHANGED) {
+                events.add(event.type() + " " + event.node().info().tags());
+            }
+        });
+        assertEquals("JOINED {}", next(events));
+
+        awa().setTag("grpc", "127.0.0.1:9000");
+        assertEquals("TAGS_CHANGED {grpc=127.0.0.1:9000}", next(events));
+        awaiting().until(() -> !awa().peers("grpc").isEmpty());
+        assertEquals(own, awa().peers("grpc").get(0).name());
+
+        awa().removeTag("grpc");
+        assertEquals("TAGS_CHANGED {}", next(events));
+        awaiting().until(() -> awa().peers("grpc").isEmpty());
+        listener.close();
+
+        assertThrows(IllegalArgumentException.class, () -> awa().setTag("a.b", "1"));
+        assertThrows(IllegalArgumentException.class, () -> awa().setTag("lines", "1\n2"));
+        assertThrows(IllegalArgumentException.class, () -> awa().setTag("long", "x".repeat(257)));
+    }
+
+    @Test
+    void closedNodeRefusesHealthChecksAndPeerListeners() {
+        Awa closed = awa();
+        closeNode();
+
+        assertThrows(IllegalStateException.class, () -> closed.healthCheck("late", () -> HealthResult.UP));
+        assertThrows(IllegalStateException.class, () -> closed.addPeerListener(event -> {}));
+    }
 
     @Test
     void leaderTaskRunsUntilItsLeadershipEnds() throws InterruptedException {
@@ -565,6 +677,25 @@ abstract class AwaContract {
 
     private Failover failover() {
         return awa().failover();
+    }
+
+    private NodeInfo info() {
+        return awa().status().nodes().stream()
+                .filter(node -> node.name().equals(name()))
+                .findFirst()
+                .map(NodeStatus::info)
+                .orElse(NodeInfo.UNKNOWN);
+    }
+
+    /** Waits for the state, the severity and the text of a health check. Without an expected result, waits for its removal. */
+    private void awaitCheck(String check, String... expected) {
+        awaiting()
+                .untilAsserted(() -> assertEquals(
+                        List.of(expected),
+                        awa().status().sections().of(Section.HEALTH_CHECKS).stream()
+                                .filter(row -> row.name().equals(check))
+                                .map(row -> (row.state() + " " + row.severity() + " " + row.text()).strip())
+                                .toList()));
     }
 
     private KeyValue store() {

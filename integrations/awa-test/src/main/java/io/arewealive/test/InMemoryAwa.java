@@ -14,6 +14,9 @@ import io.arewealive.failover.Failover;
 import io.arewealive.failover.Jobs;
 import io.arewealive.failover.LockStatus;
 import io.arewealive.failover.Packages;
+import io.arewealive.health.HealthCheck;
+import io.arewealive.health.HealthOptions;
+import io.arewealive.health.HealthReporter;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.internal.FormerQuestions;
 import io.arewealive.kv.Consistency;
@@ -25,6 +28,7 @@ import io.arewealive.node.NodeTable;
 import io.arewealive.part.Registration;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.LocalState;
+import io.arewealive.status.PeerListener;
 import io.arewealive.status.Section;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,11 +51,13 @@ import java.util.UUID;
  * }
  * }</pre>
  *
- * <p>This class supports leaderships, scheduled jobs, locks, the key-value store, the status, listeners and requests. All other operations
- * throw {@link UnsupportedOperationException}. The node has a quorum and wins every election immediately, until the test changes that.
+ * <p>This class supports leaderships, scheduled jobs, locks, the key-value store, health checks, tags, the status, listeners and requests.
+ * All other operations throw {@link UnsupportedOperationException}. The node has a quorum and wins every election immediately, until the
+ * test changes that.
  *
- * <p>Listeners and watches are called one at a time, on the thread that caused the change, and must not block. Jobs and leader tasks run on
- * their own threads.
+ * <p>Listeners and watches are called one at a time, on the thread that caused the change, and must not block. Health checks are called in
+ * the same way: when they are registered, and whenever the clock has advanced by their interval. Jobs and leader tasks run on their own
+ * threads.
  *
  * <p>Control methods such as {@link #advanceClock} return once listeners have been called, due jobs have finished and interrupted leader
  * tasks have returned. They throw {@link IllegalStateException} if one of these steps takes more than 30 s. They do not wait for a leader
@@ -81,6 +87,8 @@ public final class InMemoryAwa implements Awa {
     private final Locks locks;
     private final KeyValue keyValue;
     private final InMemoryRequests requests = new InMemoryRequests();
+    private final InMemoryHealth health;
+    private final InMemoryPeers peerListeners;
     private final StatusReport report;
 
     /** Creates a node whose clock is set to 2026-01-01T00:00:00Z. */
@@ -99,7 +107,9 @@ public final class InMemoryAwa implements Awa {
         locks = new Locks(node, store);
         failover = new InMemoryFailover(node, threads, listeners, jobs, locks);
         keyValue = new InMemoryKeyValue(node, store, history);
-        report = new StatusReport(node, ID, start);
+        peerListeners = new InMemoryPeers(node, () -> status().nodes());
+        health = new InMemoryHealth(node, peerListeners::publishChanges);
+        report = new StatusReport(node, ID, start, health);
     }
 
     /** Returns the clock of this node in UTC, for the application under test. Only {@link #advanceClock} moves it. */
@@ -108,9 +118,9 @@ public final class InMemoryAwa implements Awa {
     }
 
     /**
-     * Advances the clock by this duration. On the way, the clock stops at each scheduled job run and at each lease or
-     * lock expiration, in chronological order. After starting a job, this method waits for the job to finish before it
-     * advances the clock further.
+     * Advances the clock by this duration. On the way, the clock stops at each scheduled job run, at each call of a
+     * health check and at each lease or lock expiration, in chronological order. After starting a job, this method waits
+     * for the job to finish before it advances the clock further.
      *
      * @throws IllegalArgumentException if the time is negative
      */
@@ -215,6 +225,8 @@ public final class InMemoryAwa implements Awa {
         jobs.finish();
         control(() -> {
             node.close();
+            peerListeners.removeAll();
+            health.removeChecks();
             failover.elections().forEach(Election::withdraw);
             jobs.interrupt();
             failover.interruptLockedTasks();
@@ -278,6 +290,32 @@ public final class InMemoryAwa implements Awa {
     @Override
     public void removeListener(AwaListener listener) {
         node.change(() -> listeners.remove(listener));
+    }
+
+    @Override
+    public HealthReporter healthCheck(String name, HealthOptions options, HealthCheck check) {
+        return node.compute(() -> health.add(name, options, Optional.of(check)));
+    }
+
+    @Override
+    public HealthReporter healthReporter(String name, HealthOptions options) {
+        return node.compute(() -> health.add(name, options, Optional.empty()));
+    }
+
+    @Override
+    public void setTag(String name, String value) {
+        node.change(() -> health.setTag(name, value));
+    }
+
+    @Override
+    public void removeTag(String name) {
+        node.change(() -> health.removeTag(name));
+    }
+
+    @Override
+    public Registration addPeerListener(PeerListener listener) {
+        Objects.requireNonNull(listener, "listener");
+        return node.compute(() -> peerListeners.add(listener));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.arewealive.test;
 
+import io.arewealive.core.consensus.health.ClusterHealth;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
@@ -11,6 +12,7 @@ import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Role;
+import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,12 +26,14 @@ import java.util.OptionalLong;
  * Builds the status of an in-memory node, which appears as a single-node cluster without a port. Callers must hold the
  * node's monitor.
  */
-record StatusReport(NodeContext node, NodeId id, Instant start) {
+record StatusReport(NodeContext node, NodeId id, Instant start, InMemoryHealth health) {
 
-    /** Returns the status without its sections. */
+    /** Returns the status with the results of the health checks, but without the other sections. */
     ClusterStatus create() {
         boolean quorum = node.hasQuorum();
-        return new ClusterStatus(
+        NodeStatus own = ownStatus();
+        ClusterHealth results = health.evaluate(own);
+        var status = new ClusterStatus(
                 "test",
                 node.clock.instant(),
                 InMemoryAwa.NODE,
@@ -43,8 +47,9 @@ record StatusReport(NodeContext node, NodeId id, Instant start) {
                 1,
                 List.of(InMemoryAwa.NODE),
                 "loopback",
-                List.of(ownStatus()),
-                problems());
+                List.of(own.with(results.infos().get(0))),
+                problems(results));
+        return status.with(Section.HEALTH_CHECKS, results.rows());
     }
 
     private NodeStatus ownStatus() {
@@ -74,7 +79,7 @@ record StatusReport(NodeContext node, NodeId id, Instant start) {
                 NodeInfo.UNKNOWN);
     }
 
-    private List<Problem> problems() {
+    private List<Problem> problems(ClusterHealth results) {
         List<Problem> problems = new ArrayList<>();
         if (!node.hasQuorum() && !node.isClosed()) {
             problems.add(new Problem(
@@ -92,6 +97,7 @@ record StatusReport(NodeContext node, NodeId id, Instant start) {
                     "a task, job or listener failed: " + Masking.CREDENTIALS.apply(failure.toString()),
                     "see failures()"));
         }
+        problems.addAll(results.problems());
         return problems;
     }
 }

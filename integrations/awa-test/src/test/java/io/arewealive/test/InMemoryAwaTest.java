@@ -14,10 +14,14 @@ import io.arewealive.failover.Failover;
 import io.arewealive.failover.Leadership;
 import io.arewealive.failover.LockAttempt;
 import io.arewealive.failover.Schedule;
+import io.arewealive.health.HealthReporter;
+import io.arewealive.health.HealthResult;
+import io.arewealive.health.HealthState;
 import io.arewealive.kv.KeyValue;
 import io.arewealive.kv.KvValue;
 import io.arewealive.kv.KvWrite;
 import io.arewealive.part.Registration;
+import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,6 +58,25 @@ class InMemoryAwaTest {
 
         assertEquals(List.of("20 fast", "25 slow", "30 LEASE_EXPIRED", "40 fast"), log);
         assertEquals(Instant.ofEpochSecond(45), awa.clock().instant());
+    }
+
+    @Test
+    void healthCheckFollowsTheManualClockAndNeedsTwoFailuresForAnAlert() {
+        HealthReporter check = awa.healthCheck("queue", () -> {
+            record("call");
+            return log.size() == 1 ? HealthResult.UP : HealthResult.down("not connected");
+        });
+        assertEquals(HealthState.UP, awa.status().nodes().get(0).info().health());
+
+        awa.advanceClock(ofSeconds(9));
+        assertEquals(Severity.INFO, awa.status().problems().get(0).severity());
+        awa.advanceClock(ofSeconds(1));
+        assertEquals(Severity.CRITICAL, awa.status().problems().get(0).severity());
+
+        check.close();
+        awa.advanceClock(ofMinutes(1));
+        assertEquals(List.of("0 call", "5 call", "10 call"), log);
+        assertEquals(List.of(), awa.status().problems());
     }
 
     @Test
