@@ -76,16 +76,18 @@ final class VariableSpelling {
      * <p>In a key such as {@code awa.services.NAME.timeout}, the user chooses the {@code NAME} part, so this method
      * guesses that part from {@code written}. It omits the first two words and the last word, and returns one variable
      * name for each run of consecutive words in the rest. For {@code AWA_SERVICES_MY_DB_TIMOUT}, it replaces
-     * {@code NAME} with {@code MY}, {@code MY_DB} and {@code DB}.
+     * {@code NAME} with {@code MY}, {@code MY_DB} and {@code DB}. If the key ends with {@code NAME}, the last word is
+     * included.
      */
     private static List<String> candidates(String key, String written) {
         if (!key.contains(SettingNames.PLACEHOLDER)) {
             return List.of(asVariable(key));
         }
         List<String> words = List.of(written.split("_", -1));
+        int end = key.endsWith(SettingNames.PLACEHOLDER) ? words.size() : words.size() - 1;
         List<String> candidates = new ArrayList<>();
         for (int from = 2; from < words.size(); from++) {
-            for (int to = from + 1; to < words.size(); to++) {
+            for (int to = from + 1; to <= end; to++) {
                 String member = String.join("_", words.subList(from, to));
                 candidates.add(asVariable(key.replace(SettingNames.PLACEHOLDER, member)));
             }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.KeySpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,10 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
 
 class AwaPropertiesTest {
 
@@ -25,7 +29,8 @@ class AwaPropertiesTest {
         Map<String, Object> variables = new HashMap<>();
         Map<String, String> expected = new HashMap<>();
         for (KeySpec<?> spec : Catalogue.all()) {
-            variables.put(spec.environmentName().replace("_NAME_", "_MY_DB_"), spec.name());
+            String variable = spec.environmentName();
+            variables.put(spec.isFamily() ? variable.replaceFirst("_NAME", "_MY_DB") : variable, spec.name());
             expected.put(spec.name().replace("NAME", "my_db"), spec.name());
         }
         variables(variables);
@@ -44,6 +49,32 @@ class AwaPropertiesTest {
         properties(Map.of(name, "secret"));
 
         assertEquals(Map.of("awa.security.keystore-password", "secret"), read());
+    }
+
+    @Test
+    void readsTagsFromVariablesPropertiesAndYaml() throws IOException {
+        variables(Map.of("AWA_NODE_TAGS_RACK_1", "left", "AWA_NODE_TAGS_ROLE", "api"));
+        properties(Map.of("awa.node.tags.role", "batch", "awa.node.tags.grpc-Port", 9000));
+        byte[] yaml = "awa: {node: {tags: {canary: true}}}".getBytes(StandardCharsets.UTF_8);
+        new YamlPropertySourceLoader()
+                .load("yaml", new ByteArrayResource(yaml))
+                .forEach(environment.getPropertySources()::addLast);
+
+        assertEquals(
+                Map.of(
+                        "awa.node.tags.rack_1", "left",
+                        "awa.node.tags.role", "api",
+                        "awa.node.tags.grpc-Port", "9000",
+                        "awa.node.tags.canary", "true"),
+                read());
+    }
+
+    @Test
+    void recognizesMisspelledVariableOfTag() {
+        variables(Map.of("AWA_NODE_TAG_HTTP", "a", "AWA_NODE_TAGS_ROLE", "b"));
+
+        assertEquals(
+                Map.of("AWA_NODE_TAG_HTTP", "AWA_NODE_TAGS_HTTP"), new AwaProperties(environment).misspelledVariables());
     }
 
     @Test

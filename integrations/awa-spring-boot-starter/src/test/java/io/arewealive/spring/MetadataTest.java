@@ -72,14 +72,18 @@ class MetadataTest {
     }
 
     private static JsonObjectBuilder family(KeySpec<?> spec) {
-        String prefix = spec.name().substring(0, spec.name().indexOf(".NAME."));
+        String type = "java.util.Map<java.lang.String,java.lang.String>";
+        String prefix = spec.name().substring(0, spec.name().indexOf(".NAME"));
+        if (spec.name().endsWith(".NAME")) {
+            return property(prefix, type, "For each name: " + spec.description());
+        }
         String keys = Catalogue.all().stream()
                 .map(KeySpec::name)
                 .map(name -> prefix.equals(FormerNames.current(prefix)) ? name : FormerNames.former(name))
                 .filter(name -> name.startsWith(prefix + ".NAME."))
                 .map(name -> name.substring(prefix.length() + 1))
                 .collect(Collectors.joining(", "));
-        return property(prefix, "java.util.Map<java.lang.String,java.lang.String>", "For each name: " + keys + ".");
+        return property(prefix, type, "For each name: " + keys + ".");
     }
 
     private static String type(String rule) {
