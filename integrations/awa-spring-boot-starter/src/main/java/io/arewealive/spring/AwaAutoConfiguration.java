@@ -8,6 +8,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -51,8 +52,10 @@ public final class AwaAutoConfiguration {
         for (String dataSource : beans.getBeanNamesForType(DataSource.class, false, false)) {
             beans.registerDependentBean(dataSource, NODE_BEAN);
         }
-        Awa node = new NodeStarter(environment, dataSources)
-                .start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
+        var starter = new NodeStarter(environment, dataSources);
+        ApplicationRelease.find(beans.getBeanProvider(BuildProperties.class), environment)
+                .ifPresent(starter::defaultRelease);
+        Awa node = starter.start(Launch.current(), customizers.orderedStream().toList(), new ApplicationStart(started));
         // Stop the programmatically registered jobs and leader tasks only when the context is closed. If the context is
         // merely stopped, keep them, because nothing would register them again after a restart.
         context.addApplicationListener(event -> {

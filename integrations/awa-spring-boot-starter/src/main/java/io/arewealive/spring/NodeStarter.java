@@ -51,6 +51,16 @@ final class NodeStarter {
                 + ", rename it");
     }
 
+    /**
+     * Sets the default release. It is not used together with a settings file, because it would override the release in
+     * that file.
+     */
+    void defaultRelease(AwaProperties.Value release) {
+        if (!settings.containsKey("awa.config")) {
+            settings.putIfAbsent("awa.node.release", release);
+        }
+    }
+
     Awa start(Launch launch, List<AwaBuilderCustomizer> customizers, ApplicationStart application) {
         if (launch == Launch.TRAINING) {
             return startIdle();
