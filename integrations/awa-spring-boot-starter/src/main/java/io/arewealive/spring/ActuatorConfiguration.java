@@ -29,7 +29,7 @@ class ActuatorConfiguration {
     static final String JOIN_ENABLED = "${management.health.awajoin.enabled:false}";
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    @ConditionalOnClass(name = Boot3Actuator.INDICATOR)
     static class Boot3Health {
 
         @Bean
@@ -56,7 +56,7 @@ class ActuatorConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+    @ConditionalOnClass(name = Boot4Actuator.INDICATOR)
     static class Boot4Health {
 
         @Bean

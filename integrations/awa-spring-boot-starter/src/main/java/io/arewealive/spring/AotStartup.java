@@ -23,7 +23,13 @@ final class AotStartup implements BeanFactoryPostProcessor {
 
     /** The beans that are conditional on {@link IfEnabled}, except for the node bean itself. */
     private static final List<String> BEANS_OF_NODE = List.of(
-            "awaTaskLifecycle", "awaChildContexts", "awaShutdownWait", "awaEndpoint", "awaMetrics", SERVLET_BEAN);
+            "awaTaskLifecycle",
+            "awaApplicationHealth",
+            "awaChildContexts",
+            "awaShutdownWait",
+            "awaEndpoint",
+            "awaMetrics",
+            SERVLET_BEAN);
 
     private final List<String> switchedOn;
     private final List<String> ownBeans;

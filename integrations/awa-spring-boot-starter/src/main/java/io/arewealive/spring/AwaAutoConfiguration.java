@@ -76,6 +76,14 @@ public final class AwaAutoConfiguration {
 
     @Bean
     @Conditional(IfEnabled.class)
+    ApplicationHealth awaApplicationHealth(Awa awa, ConfigurableApplicationContext context) {
+        var health = new ApplicationHealth(awa, context, Launch.current());
+        context.addApplicationListener(health.listener());
+        return health;
+    }
+
+    @Bean
+    @Conditional(IfEnabled.class)
     ChildContexts awaChildContexts() {
         return children;
     }

@@ -54,9 +54,23 @@ class MetadataTest {
                         "Permitted level of access for the endpoint awa.")
                 .add("defaultValue", "read-only");
 
+        JsonObjectBuilder imported = property(
+                        ImportRules.ENABLED,
+                        "java.lang.Boolean",
+                        "Whether to publish the status of Actuator's health contributors to the cluster.")
+                .add("defaultValue", true);
+        JsonObjectBuilder excluded = property(
+                ImportRules.EXCLUDE,
+                "java.util.List<java.lang.String>",
+                "Health contributors and composites that are not published.");
+        JsonObjectBuilder essential = property(
+                ImportRules.ESSENTIAL,
+                "java.util.List<java.lang.String>",
+                "Health contributors and composites without which traffic and work avoid this instance.");
+
         check(
                 "META-INF/spring-configuration-metadata.json",
-                Stream.concat(settings, Stream.of(enabled, health, join, access))
+                Stream.concat(settings, Stream.of(enabled, health, join, access, imported, excluded, essential))
                         .map(property -> "  " + property.build())
                         .distinct()
                         .collect(Collectors.joining(",\n", "{\"properties\": [\n", "\n]}\n")));
