@@ -8,6 +8,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -98,6 +99,13 @@ public final class AwaAutoConfiguration {
     @Conditional(IfEnabled.class)
     static ClassPreloader awaClassPreloader() {
         return new ClassPreloader();
+    }
+
+    @Bean
+    @Conditional(IfEnabled.class)
+    static ReadinessPostProcessor awaReadinessPostProcessor(
+            ObjectProvider<Awa> awa, ObjectProvider<ApplicationAvailability> availability) {
+        return new ReadinessPostProcessor(awa, availability);
     }
 
     @Bean

@@ -239,6 +239,51 @@ class HostApplicationIT {
         awaiting().atMost(Duration.ofMinutes(3)).until(() -> joining.statusOf("GET", "health/readiness") == 200);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        BOOT_3 + ", org.springframework.boot.actuate.health",
+        BOOT_4 + ", org.springframework.boot.health.contributor",
+        NEWEST + ", org.springframework.boot.health.contributor"
+    })
+    void essentialReactiveContributorTakesOneInstanceOutOfService(String version, String healthPackage)
+            throws Exception {
+        String build = "queue-" + version;
+        String source = HostBuild.source("QueueShop.java").replace("@health-package@", healthPackage);
+        String reactor =
+                "<dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>";
+        JARS.put(build, new HostBuild(home.resolve("projects")).jar(version, source, reactor));
+        Map<String, String> variables = Map.of(
+                EXPOSURE,
+                "health,awa",
+                "SERVER_ADDRESS",
+                "127.0.0.1",
+                "SPRING_APPLICATION_NAME",
+                "shop",
+                "SPRING_DATASOURCE_USERNAME",
+                "SA",
+                "MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED",
+                "true",
+                "MANAGEMENT_HEALTH_AWA_IMPORT_ESSENTIAL",
+                "queue");
+        Instance healthy = start(build, "healthy", variables);
+        Instance sick = start(build, "sick", variables);
+        var patiently = awaiting()
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofMillis(200))
+                .ignoreExceptionsInstanceOf(IOException.class);
+        patiently.until(() -> healthy.actuator("awa/nodes").contains("http://127.0.0.1:" + sick.httpPort()));
+        assertTrue(healthy.actuator("awa/nodes").contains("\"release\":\"1\""));
+
+        Path broken = Files.createFile(home.resolve("sick.broken"));
+        patiently.until(() -> sick.statusOf("GET", "health/readiness") == 503);
+        patiently.until(() -> healthy.actuator("awa/problems").contains("down on sick"));
+        assertEquals(200, sick.statusOf("GET", "health/liveness"));
+        assertEquals(200, healthy.statusOf("GET", "health/readiness"));
+
+        Files.delete(broken);
+        patiently.until(() -> sick.statusOf("GET", "health/readiness") == 200);
+    }
+
     @Test
     void bomManagesOnlyArtifactsOfAwa() throws IOException {
         String bom = Files.readString(Path.of("../awa-bom/target/bom.xml"));

@@ -1,0 +1,49 @@
+package io.arewealive.spring;
+
+import io.arewealive.Awa;
+import io.arewealive.status.Fitness;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.availability.ApplicationAvailability;
+
+/**
+ * Makes the readiness probe fail while the node is {@linkplain Fitness#AVOIDED avoided}, by replacing Actuator's
+ * {@code readinessState} indicator with a subclass.
+ *
+ * <p>The application's own readiness state is only read. Publishing a state instead would overwrite the application's
+ * state, and would feed back into the {@link HttpTag} and into health indicators that read the state.
+ */
+final class ReadinessPostProcessor implements BeanPostProcessor {
+
+    private final ObjectProvider<Awa> awa;
+    private final ObjectProvider<ApplicationAvailability> availability;
+
+    ReadinessPostProcessor(ObjectProvider<Awa> awa, ObjectProvider<ApplicationAvailability> availability) {
+        this.awa = awa;
+        this.availability = availability;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        // Compare the exact class, because the application's own subclass cannot be replaced.
+        String type = bean.getClass().getName();
+        if (!type.equals(Boot3Actuator.READINESS) && !type.equals(Boot4Actuator.READINESS)) {
+            return bean;
+        }
+        ApplicationAvailability application = availability.getIfUnique();
+        if (application == null) {
+            return bean;
+        }
+        return type.equals(Boot3Actuator.READINESS)
+                ? Boot3Actuator.readinessIndicator(application, this::isAvoided)
+                : Boot4Actuator.readinessIndicator(application, this::isAvoided);
+    }
+
+    private boolean isAvoided() {
+        Awa node = awa.getIfUnique();
+        return node != null
+                && OwnNode.of(node)
+                        .filter(own -> own.info().fitness() == Fitness.AVOIDED)
+                        .isPresent();
+    }
+}
