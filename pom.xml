@@ -72,6 +72,9 @@
     <selenium.version>4.53.0</selenium.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <microprofile-health.version>4.0.1</microprofile-health.version>
+    <osgi-annotation.version>8.1.0</osgi-annotation.version>
+    <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
 
     <awa.warnings>-Werror</awa.warnings>
     <!-- The profile lint replaces these with Error Prone. A compiler argument cannot be empty. -->
@@ -285,6 +288,21 @@
         <version>${shedlock.version}</version>
       </dependency>
 
+      <dependency>
+        <groupId>org.eclipse.microprofile.health</groupId>
+        <artifactId>microprofile-health-api</artifactId>
+        <version>${microprofile-health.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.osgi</groupId>
+        <artifactId>osgi.annotation</artifactId>
+        <version>${osgi-annotation.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.dropwizard.metrics</groupId>
+        <artifactId>metrics-healthchecks</artifactId>
+        <version>${dropwizard-metrics.version}</version>
+      </dependency>
       <dependency>
         <groupId>org.mockito</groupId>
         <artifactId>mockito-junit-jupiter</artifactId>

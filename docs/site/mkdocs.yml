@@ -59,6 +59,7 @@ nav:
           - leadership.md
           - locks.md
           - key-value-store.md
+          - health.md
       - Servers:
           - install.md
           - install-archive.md

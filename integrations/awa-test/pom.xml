@@ -24,6 +24,23 @@
       <groupId>io.arewealive</groupId>
       <artifactId>awa-core</artifactId>
     </dependency>
+
+    <!-- For the recipes in HealthPageIT. The compiler needs the OSGi annotations to read MicroProfile's classes without a warning. -->
+    <dependency>
+      <groupId>org.eclipse.microprofile.health</groupId>
+      <artifactId>microprofile-health-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>osgi.annotation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.dropwizard.metrics</groupId>
+      <artifactId>metrics-healthchecks</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
