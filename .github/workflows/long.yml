@@ -44,6 +44,8 @@ jobs:
             packages: debootstrap systemd-container rpm
           - part: patching
             packages: debootstrap systemd-container
+          - part: stricter-rules
+            packages: debootstrap systemd-container
           - part: repairs
             packages: debootstrap systemd-container
           - part: slow-stops

@@ -111,7 +111,8 @@ public interface Awa extends Cluster, AutoCloseable {
     /**
      * Publishes a health check of this instance. AWA calls the check now, and then periodically.
      *
-     * @param name 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}. Use the same name on all instances
+     * @param name 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}, not beginning with {@code .} or
+     *     {@code -}. Use the same name on all instances
      * @return pushes results between the calls, and removes the check when closed
      * @throws IllegalArgumentException if the name is invalid or in use on this node, or if this node already has 64
      *     checks

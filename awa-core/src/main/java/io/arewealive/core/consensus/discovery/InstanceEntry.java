@@ -147,7 +147,8 @@ public record InstanceEntry(
         return row.key().startsWith(KEY_PREFIX);
     }
 
-    static InstanceEntry of(DiscoveryRow row) {
+    /** Decodes the row of a node. */
+public static InstanceEntry of(DiscoveryRow row) {
         return row.decode(values -> new InstanceEntry(
                 NodeId.parse(row.key().substring(KEY_PREFIX.length())),
                 values.next(),

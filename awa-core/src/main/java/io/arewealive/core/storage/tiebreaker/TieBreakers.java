@@ -1,5 +1,6 @@
 package io.arewealive.core.storage.tiebreaker;
 
+import io.arewealive.core.storage.pool.UrlLogin;
 import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.pool.Connections;
@@ -43,24 +44,6 @@ public final class TieBreakers {
      * @param nanos a monotonic clock
      */
     public static TieBreaker in(String url, Optional<String> user, Optional<String> password, LongSupplier nanos) {
-        Properties login = LoginLimits.of(url);
-        user.ifPresent(it -> login.setProperty("user", it));
-        password.ifPresent(it -> login.setProperty("password", it));
-        return new DatabaseTieBreaker(new KeptConnection(() -> connect(url, login)), nanos);
-    }
-
-    private static Connection connect(String url, Properties login) throws SQLException {
-        try {
-            return DriverManager.getConnection(url, login);
-        } catch (SQLException e) {
-            if ("08001".equals(e.getSQLState())
-                    && String.valueOf(e.getMessage()).startsWith("No suitable driver")) {
-                throw new SQLException(
-                        "no JDBC driver on the class path accepts this URL; put its jar into drivers/ next to bin/ of the launcher, or on the class"
-                                + " path of the service, and restart",
-                        e);
-            }
-            throw e;
-        }
-    }
+        return new DatabaseTieBreaker(new KeptConnection(new UrlLogin(url, user, password)::connect), nanos);
+}
 }
