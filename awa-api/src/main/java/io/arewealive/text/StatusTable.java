@@ -1,11 +1,14 @@
 package io.arewealive.text;
 
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.health.HealthState;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Rollout;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.status.ZoneStatus;
@@ -35,7 +38,9 @@ public final class StatusTable {
             Heading.always("Port", "port"),
             new Heading("Status", any -> true, node -> new Cell(node.state().title(), ink(node.state()))),
             Heading.always("Role", "role"),
-            new Heading("Version", any -> true, StatusTable::version),
+            new Heading("Table version", any -> true, StatusTable::version),
+            new Heading("Health", StatusTable::hasHealth, StatusTable::health),
+            new Heading("Release", StatusTable::hasRelease, Heading.plain("release")),
             new Heading("Latency", any -> false, node -> Cell.of(millis(node.latencyMillis(), "%.1f ms"))),
             new Heading(
                     "Offset",
@@ -49,6 +54,7 @@ public final class StatusTable {
             Heading.wide("Java", "java"),
             Heading.wide("Lifetime", "lifetime"),
             Heading.wide("Id", "id"),
+            new Heading("Tags", any -> false, StatusTable::tags),
             new Heading("Maintenance", StatusTable::hasMaintenance, StatusTable::maintenance),
             new Heading("Reason", StatusTable::hasReason, node -> Cell.of(node.reason())));
 
@@ -112,7 +118,7 @@ public final class StatusTable {
             status.problems().forEach(problem -> lines.addAll(lines(problem, colours)));
             return lines;
         }
-        int room = screen.rows() - lines.size() - 1; // the last row is for the cursor
+        int room = screen.rows() - screen.height(lines) - 1; // the last row is for the cursor
         int table = status.nodes().size() + 1;
         List<String> problems = problems(status.problems(), colours, screen, Math.max(room - table, room / 2));
         lines.addAll(rows(status, wide, colours, screen, room - screen.height(problems)));
@@ -174,7 +180,9 @@ public final class StatusTable {
     }
 
     private static boolean isHealthy(NodeStatus node) {
-        return node.state() == NodeState.ONLINE && node.lag().orElse(0) == 0;
+        return node.state() == NodeState.ONLINE
+                && node.lag().orElse(0) == 0
+                && !node.info().health().isFailing();
     }
 
     private static TextTable table(ClusterStatus status, List<NodeStatus> nodes, boolean wide) {
@@ -191,7 +199,11 @@ public final class StatusTable {
 
     private static String headline(ClusterStatus status) {
         var summary = status.summary();
-        return "Cluster " + status.cluster() + ": " + summary.online() + " of " + summary.total() + " online, "
+        return "Cluster " + status.cluster() + ": " + summary.online() + " of " + summary.total() + " online"
+                + Rollout.summary(status.nodes())
+                        .map(releases -> " (" + Printable.of(releases) + ")")
+                        .orElse("")
+                + ", "
                 + status.leader().map(name -> "leader " + name).orElse("no leader")
                 + status.master()
                         .flatMap(LeadershipStatus::leader)
@@ -199,7 +211,7 @@ public final class StatusTable {
                         .orElse("")
                 + (status.quorum() ? "" : ", NO QUORUM")
                 + (status.epoch() == 1 ? "" : ", epoch " + status.epoch())
-                + ", version " + status.version() + (status.synced() ? "" : ", NOT SYNCED") + "; seen by "
+                + ", table version " + status.version() + (status.synced() ? "" : ", NOT SYNCED") + "; seen by "
                 + status.viewer() + " at " + TextTable.time(status.takenAt())
                 + (status.security().equals("insecure") ? "; INSECURE" : "");
     }
@@ -211,6 +223,26 @@ public final class StatusTable {
         long lag = node.lag().orElse(0);
         String version = Long.toString(node.version().getAsLong());
         return lag > 0 ? new Cell(version + ", behind by " + lag, Ink.YELLOW) : Cell.of(version);
+    }
+
+    private static boolean hasHealth(ClusterStatus status) {
+        return status.nodes().stream().anyMatch(node -> node.info().health() != HealthState.UNKNOWN);
+    }
+
+    private static Cell health(NodeStatus node) {
+        NodeInfo info = node.info();
+        String failing = info.failingChecks().isEmpty() ? "" : ": " + String.join(", ", info.failingChecks());
+        return new Cell(info.health().word() + failing, ink(info.health()));
+    }
+
+    private static boolean hasRelease(ClusterStatus status) {
+        return status.nodes().stream().anyMatch(node -> node.info().release().isPresent());
+    }
+
+    private static Cell tags(NodeStatus node) {
+        return Cell.of(node.info().tags().entrySet().stream()
+                .map(tag -> tag.getKey() + "=" + tag.getValue())
+                .collect(Collectors.joining(" ")));
     }
 
     private static Cell uptime(NodeStatus node) {
@@ -269,6 +301,15 @@ public final class StatusTable {
             case SUSPECT -> Ink.YELLOW;
             case OFFLINE -> Ink.RED;
             case LEFT, UNKNOWN -> Ink.DIM;
+        };
+    }
+
+    private static Ink ink(HealthState health) {
+        return switch (health) {
+            case UP -> Ink.GREEN;
+            case DEGRADED -> Ink.YELLOW;
+            case DOWN -> Ink.RED;
+            case UNKNOWN -> Ink.DIM;
         };
     }
 

@@ -11,13 +11,16 @@ import io.arewealive.failover.PackageStatus.PackageState;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
 import io.arewealive.failover.ScheduleStatus.RunState;
+import io.arewealive.health.HealthState;
 import io.arewealive.heartbeat.ActionStatus;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.HealthCheckStatus;
 import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
 import io.arewealive.status.ZoneStatus;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +65,7 @@ public final class Examples {
                 .with(Section.INSTANCES, List.of(instance()))
                 .with(Section.ACTIONS, List.of(restart()))
                 .with(Section.CHECKS, List.of(disk()))
+                .with(Section.HEALTH_CHECKS, List.of(queueDown("web-1", Severity.WARNING, "connection refused")))
                 .with(
                         Section.ZONES,
                         List.of(new ZoneStatus(
@@ -176,6 +180,11 @@ public final class Examples {
                 Optional.of("9 % are left"),
                 Optional.empty(),
                 Optional.of(NOON));
+    }
+
+    /** Returns the result of the essential health check {@code queue}, which is down on this node. */
+    public static HealthCheckStatus queueDown(String node, Severity severity, String text) {
+        return new HealthCheckStatus("queue", node, HealthState.DOWN, severity, true, NOON, text);
     }
 
     private static Optional<String> emptyToAbsent(String text) {

@@ -1,10 +1,14 @@
 package io.arewealive.testkit;
 
 import io.arewealive.failover.LeadershipStatus;
+import io.arewealive.health.HealthState;
 import io.arewealive.node.ChangeHash;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Fitness;
+import io.arewealive.status.NodeInfo;
+import io.arewealive.status.NodeKind;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -62,6 +66,18 @@ public final class Statuses {
     /** A node of which no heartbeat ever arrived. */
     public static NodeStatus unknownNode(String name) {
         return NodeStatus.unknown(new NodeId(new UUID(1, 2)), name, "10.0.0.9", 7809, Lifetime.PERMANENT, NOON, "");
+    }
+
+    /** The same node as an application instance with this health and release, and the tag {@code http}. */
+    public static NodeStatus withHealth(NodeStatus node, HealthState health, String release, String... failingChecks) {
+        return node.with(new NodeInfo(
+                NodeKind.APPLICATION,
+                health,
+                List.of(failingChecks),
+                Optional.of(release),
+                Map.of("http", "https://shop.test:8443"),
+                health == HealthState.DOWN ? Fitness.AVOIDED : Fitness.FIT,
+                health != HealthState.DOWN));
     }
 
     /** The same node in maintenance. */

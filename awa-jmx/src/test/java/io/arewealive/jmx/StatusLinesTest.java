@@ -16,9 +16,9 @@ class StatusLinesTest {
     void equalsOutputOfAwaStatus() {
         assertEquals(
                 List.of(
-                        "Cluster demo: 1 of 3 online, leader web-1, master web-1, version 3;",
+                        "Cluster demo: 1 of 3 online, leader web-1, master web-1, table version 3;",
                         "  seen by web-1 at 2026-01-02T12:00:00Z",
-                        "Name   Host       Port  Status   Role    Version         Since                 Reason",
+                        "Name   Host       Port  Status   Role    Table version   Since                 Reason",
                         "web-1  127.0.0.1  7800  Online   leader  3               2026-01-02T11:59:00Z",
                         "web-2  127.0.0.1  7801  Suspect  voter   2, behind by 1  2026-01-02T11:59:00Z  silent for 3.1 s",
                         "web-3  127.0.0.1  7802  Unknown  none    -               2026-01-02T11:59:00Z",

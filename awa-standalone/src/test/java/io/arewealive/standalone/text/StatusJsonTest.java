@@ -3,7 +3,9 @@ package io.arewealive.standalone.text;
 import static io.arewealive.testkit.Statuses.cluster;
 import static io.arewealive.testkit.Statuses.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.health.HealthState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
@@ -50,6 +52,7 @@ class StatusJsonTest {
                         "jobs",
                         "runs",
                         "zones",
+                        "healthChecks",
                         "voters",
                         "security",
                         "nodes",
@@ -78,6 +81,13 @@ class StatusJsonTest {
                         "java",
                         "reportedBy",
                         "reportedAt",
+                        "kind",
+                        "health",
+                        "failingChecks",
+                        "release",
+                        "tags",
+                        "fitness",
+                        "ready",
                         "execMode",
                         "reason"),
                 List.copyOf(JSON.getJsonArray("nodes").getJsonObject(0).keySet()));
@@ -95,6 +105,18 @@ class StatusJsonTest {
         assertEquals("permanent", node.getString("lifetime"));
         assertEquals("0.400", node.getJsonNumber("latencyMillis").toString());
         assertEquals(5_025, node.getInt("uptimeSeconds"));
+    }
+
+    @Test
+    void writesHealthReleaseAndTags() {
+        var sick = Statuses.withHealth(node("db-1", NodeState.ONLINE, ""), HealthState.DOWN, "1.4.2", "queue");
+
+        String json = JsonText.line(StatusJson.of(cluster(List.of(sick))));
+
+        assertTrue(
+                json.contains("\"health\":\"down\",\"failingChecks\":[\"queue\"],\"release\":\"1.4.2\","
+                        + "\"tags\":{\"http\":\"https://shop.test:8443\"},\"fitness\":\"avoided\",\"ready\":false"),
+                json);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.health.HealthState;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
@@ -37,13 +38,38 @@ class StatusTableTest {
     @Test
     void alignsColumns() {
         assertEquals("""
-                Cluster orders: 1 of 3 online, leader db-1, version 17; seen by db-1 at 2026-11-20T12:00:00Z
-                Name         Host                     Port  Status   Role    Version  Since                 Reason
-                db-1         db-1.example.com         7800  Online   leader  17       2026-11-20T11:58:30Z
-                database-22  database-22.example.com  7800  Offline  voter   17       2026-11-20T11:58:30Z  unreachable
-                db-3         db-3.example.com         7800  Suspect  voter   17       2026-11-20T11:58:30Z  silent for 0.6 s
+                Cluster orders: 1 of 3 online, leader db-1, table version 17; seen by db-1 at 2026-11-20T12:00:00Z
+                Name         Host                     Port  Status   Role    Table version  Since                 Reason
+                db-1         db-1.example.com         7800  Online   leader  17             2026-11-20T11:58:30Z
+                database-22  database-22.example.com  7800  Offline  voter   17             2026-11-20T11:58:30Z  unreachable
+                db-3         db-3.example.com         7800  Suspect  voter   17             2026-11-20T11:58:30Z  silent for 0.6 s
                 CRITICAL database-22: is offline
                   -> look at its host""", String.join("\n", StatusTable.lines(MIXED, false, false)));
+    }
+
+    @Test
+    void showsHealthFailingChecksAndReleases() {
+        ClusterStatus status = cluster(List.of(
+                Statuses.withHealth(node("db-1", NodeState.ONLINE, ""), HealthState.UP, "1.4.1"),
+                Statuses.withHealth(node("db-2", NodeState.ONLINE, ""), HealthState.DOWN, "1.4.2", "mail", "queue"),
+                Statuses.withHealth(node("db-3", NodeState.ONLINE, ""), HealthState.UP, "1.4.2"),
+                node("db-4", NodeState.ONLINE, "")));
+
+        List<String> lines = StatusTable.lines(status, false, false);
+
+        assertTrue(lines.get(0).contains("4 of 4 online (2 on 1.4.2, 1 on 1.4.1), leader db-1"), lines::toString);
+        assertTrue(lines.get(1).matches(".* Table version +Health +Release +Since"), lines::toString);
+        assertTrue(lines.get(3).matches("db-2 .* 17 +down: mail, queue +1.4.2 .*"), lines::toString);
+        assertTrue(lines.get(5).matches("db-4 .* 17 +unknown +- .*"), lines::toString);
+    }
+
+    @Test
+    void offlineNodeWithAnotherReleaseIsNoRollout() {
+        ClusterStatus status = cluster(List.of(
+                Statuses.withHealth(node("db-1", NodeState.ONLINE, ""), HealthState.UP, "1.4.2"),
+                Statuses.withHealth(node("db-2", NodeState.OFFLINE, ""), HealthState.UNKNOWN, "1.4.1")));
+
+        assertTrue(StatusTable.lines(status, false, false).get(0).contains("1 of 2 online, leader db-1"));
     }
 
     @Test
@@ -53,8 +79,8 @@ class StatusTableTest {
                 MIXED.with(Section.LEADERSHIPS, List.of(Statuses.vacantLeadership("master", "an election")));
 
         assertTrue(
-                StatusTable.lines(withMaster, false, false).get(0).contains(", leader db-1, master db-1, version 17;"));
-        assertTrue(StatusTable.lines(withoutMaster, false, false).get(0).contains(", leader db-1, version 17;"));
+                StatusTable.lines(withMaster, false, false).get(0).contains(", leader db-1, master db-1, table version 17;"));
+        assertTrue(StatusTable.lines(withoutMaster, false, false).get(0).contains(", leader db-1, table version 17;"));
     }
 
     @Test
@@ -77,7 +103,7 @@ class StatusTableTest {
         String header = StatusTable.lines(cluster(List.of(node("db-1", NodeState.ONLINE, ""))), false, false)
                 .get(1);
 
-        assertEquals("Name  Host              Port  Status  Role    Version  Since", header);
+        assertEquals("Name  Host              Port  Status  Role    Table version  Since", header);
     }
 
     @Test
@@ -91,7 +117,9 @@ class StatusTableTest {
                         "Port",
                         "Status",
                         "Role",
-                        "Version",
+                        "Table version",
+                        "Health",
+                        "Release",
                         "Latency",
                         "Offset",
                         "Since",
@@ -102,6 +130,7 @@ class StatusTableTest {
                         "Java",
                         "Lifetime",
                         "Id",
+                        "Tags",
                         "Maintenance",
                         "Reason"),
                 List.of(header.split(" {2,}")));
@@ -123,7 +152,7 @@ class StatusTableTest {
         String line = StatusTable.lines(cluster(List.of(Statuses.unknownNode("db-9"))), true, false)
                 .get(2);
 
-        assertTrue(line.contains("Unknown  none  -        -        -"), line);
+        assertTrue(line.matches(".*Unknown  none  - +unknown +- +- +- .*"), line);
     }
 
     @Test
@@ -131,7 +160,7 @@ class StatusTableTest {
         String line = StatusTable.lines(Statuses.cluster(List.of(), false, false), false, false)
                 .get(0);
 
-        assertTrue(line.contains("no leader, NO QUORUM, version 17, NOT SYNCED"), line);
+        assertTrue(line.contains("no leader, NO QUORUM, table version 17, NOT SYNCED"), line);
     }
 
     @Test
@@ -183,7 +212,7 @@ class StatusTableTest {
     void breaksFirstLineFor80Columns() {
         List<String> lines = StatusTable.lines(MIXED, false, false, Screen.SCROLLING);
 
-        assertEquals("Cluster orders: 1 of 3 online, leader db-1, version 17;", lines.get(0));
+        assertEquals("Cluster orders: 1 of 3 online, leader db-1, table version 17;", lines.get(0));
         assertEquals("  seen by db-1 at 2026-11-20T12:00:00Z", lines.get(1));
         assertEquals(StatusTable.lines(MIXED, false, false).subList(1, 7), lines.subList(2, 8));
     }
