@@ -2,6 +2,7 @@ package io.arewealive.status;
 
 import io.arewealive.part.Internal;
 import io.arewealive.show.Column;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.regex.Pattern;
 
 /**
  * The status for readers on other hosts who have not logged in. Exception messages and program output may contain
- * private data that masking cannot recognize, so only the class of an exception remains.
+ * private data that masking cannot recognize, so only the class of an exception remains. The same applies to the
+ * texts of health checks. Tag values are hidden, because they often contain internal addresses.
  */
 @Internal
 public final class AnonymousStatus {
@@ -20,7 +22,7 @@ public final class AnonymousStatus {
     private static final String HIDDEN = "details require a login";
 
     /** The columns that may consist entirely of an exception message or program output. */
-    private static final Set<String> FAILURE_COLUMNS = Set.of("problem", "message");
+    private static final Set<String> FAILURE_COLUMNS = Set.of("problem", "message", "text");
 
     /** The problems that never quote a failure. All other problems are shortened, so that new codes are safe. */
     private static final Set<ProblemCode> WITHOUT_QUOTE = Set.of(
@@ -36,7 +38,7 @@ public final class AnonymousStatus {
 
     private AnonymousStatus() {}
 
-    /** Returns the status without exception messages and program output. */
+    /** Returns the status without exception messages, program output, texts of health checks and tag values. */
     public static ClusterStatus of(ClusterStatus status) {
         Sections sections = status.sections();
         for (Section<?> section : Section.ALL) {
@@ -46,7 +48,9 @@ public final class AnonymousStatus {
         }
         List<Problem> problems =
                 status.problems().stream().map(AnonymousStatus::withoutQuote).toList();
-        return status.with(status.nodes(), problems).with(sections);
+        List<NodeStatus> nodes =
+                status.nodes().stream().map(AnonymousStatus::withoutTagValues).toList();
+        return status.with(nodes, problems).with(sections);
     }
 
     /**
@@ -61,6 +65,12 @@ public final class AnonymousStatus {
                                 .map(name -> ": " + name)
                                 .orElse("")
                 : message;
+    }
+
+    private static NodeStatus withoutTagValues(NodeStatus node) {
+        Map<String, String> tags = new HashMap<>(node.info().tags());
+        tags.replaceAll((name, value) -> HIDDEN);
+        return tags.isEmpty() ? node : NodeStatus.COLUMNS.with(node, Map.of("tags", tags));
     }
 
     private static Problem withoutQuote(Problem problem) {
