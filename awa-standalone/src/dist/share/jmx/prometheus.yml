@@ -157,6 +157,26 @@ rules:
       cluster: "$1"
       viewer: "$2"
       name: "$3"
+  - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>Health: (.+)'
+    name: awa_node_health
+    type: GAUGE
+    help: 1 for the worst result of the node's health checks.
+    value: 1
+    labels:
+      cluster: "$1"
+      viewer: "$2"
+      name: "$3"
+      health: "$4"
+  - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>Release: (.+)'
+    name: awa_node_release
+    type: GAUGE
+    help: 1 for the release of the application on the node.
+    value: 1
+    labels:
+      cluster: "$1"
+      viewer: "$2"
+      name: "$3"
+      release: "$4"
   - pattern: 'io.arewealive<type=Node, cluster=([^,]+), node=([^,>]+), name=([^,>]+)><>Lag:'
     name: awa_node_lag
     type: GAUGE

@@ -3,11 +3,15 @@ package io.arewealive.jmx;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.arewealive.health.HealthState;
 import io.arewealive.jmx.bean.Beans;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.testkit.fake.FakeAwa;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +52,17 @@ class HealthBeanTest {
     }
 
     @Test
+    void summaryNamesTheReleasesOfARollout() throws Exception {
+        List<NodeStatus> nodes = List.of(
+                Statuses.withHealth(Statuses.node("web-1", NodeState.ONLINE, ""), HealthState.UP, "1.4.1"),
+                Statuses.withHealth(Statuses.node("web-2", NodeState.ONLINE, ""), HealthState.UP, "1.4.2"));
+        awa.updateStatus(status -> status.with(nodes, List.of()));
+        try (var beans = Beans.open(awa, server, 10, Thread::new)) {
+            assertEquals("2 of 2 nodes online (1 on 1.4.2, 1 on 1.4.1), no problems", read("HealthSummary"));
+        }
+    }
+
+    @Test
     void summaryNamesMaintenance() throws Exception {
         var window = new Problem(ProblemCode.MAINTENANCE, Severity.INFO, "cluster", "in maintenance", "wait");
         awa.updateStatus(status -> status.with(status.nodes(), List.of(window)));
@@ -61,7 +76,7 @@ class HealthBeanTest {
     void listsSubjectsBeforeTheyHaveAProblem() throws Exception {
         awa.updateStatus(Examples::addTo);
         try (var beans = Beans.open(awa, server, 10, Thread::new)) {
-            assertEquals("package db\nservice shop\nschedule nightly", read("Subjects"));
+            assertEquals("package db\nservice shop\nschedule nightly\nhealth check queue", read("Subjects"));
         }
     }
 

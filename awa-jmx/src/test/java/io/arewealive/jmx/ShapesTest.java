@@ -2,6 +2,7 @@ package io.arewealive.jmx;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.health.HealthState;
 import io.arewealive.jmx.open.Field;
 import io.arewealive.jmx.open.Row;
 import io.arewealive.jmx.shape.ClusterStatusShape;
@@ -11,8 +12,10 @@ import io.arewealive.jmx.shape.Shapes;
 import io.arewealive.jmx.shape.StatusView;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Section;
+import io.arewealive.testkit.Statuses;
 import io.arewealive.testkit.fake.FakeAwa;
 import io.arewealive.testkit.fake.FakeLog;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -46,6 +49,13 @@ class ShapesTest {
                         "Java",
                         "ReportedBy",
                         "ReportedAt",
+                        "Kind",
+                        "Health",
+                        "FailingChecks",
+                        "Release",
+                        "Tags",
+                        "Fitness",
+                        "Ready",
                         "MaintenanceUntil",
                         "MaintenanceSince",
                         "MaintenanceAuthor",
@@ -112,5 +122,25 @@ class ShapesTest {
                         "alice"));
 
         assertEquals(maintained, Row.of(Shapes.NODE_STATUS.row(maintained)).read(NodeStatus.COLUMNS));
+    }
+
+    @Test
+    void restoresHealthReleaseAndTags() {
+        NodeStatus node = Statuses.withHealth(UNKNOWN, HealthState.DEGRADED, "1.4.2", "mail", "queue");
+
+        assertEquals(node, Row.of(Shapes.NODE_STATUS.row(node)).read(NodeStatus.COLUMNS));
+    }
+
+    @Test
+    void healthIsUnknownIfTheServerHasNoSuchAttributes() {
+        NodeStatus node = Statuses.withHealth(UNKNOWN, HealthState.UP, "1.4.2");
+        Map<String, Object> attributes = new HashMap<>();
+        for (Field<NodeStatus> field : Shapes.NODE_STATUS.fields()) {
+            attributes.put(field.attributeName(), field.value().apply(node));
+        }
+        List.of("Kind", "Health", "FailingChecks", "Release", "Tags", "Fitness", "Ready")
+                .forEach(attributes::remove);
+
+        assertEquals(UNKNOWN, Row.ofAttributes(attributes).read(NodeStatus.COLUMNS));
     }
 }

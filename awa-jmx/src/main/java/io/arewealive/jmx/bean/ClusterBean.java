@@ -9,6 +9,7 @@ import io.arewealive.jmx.open.Operation;
 import io.arewealive.jmx.open.Operation.Impact;
 import io.arewealive.jmx.shape.ClusterStatusShape;
 import io.arewealive.jmx.shape.StatusView;
+import io.arewealive.status.Rollout;
 import io.arewealive.status.Section;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -36,6 +37,11 @@ final class ClusterBean {
                                 + " awa.jmx.node-beans is reached. These nodes still appear in the Nodes"
                                 + " attribute.",
                         shown -> nodesWithoutBean.getAsInt()))
+                .attribute(Field.maybeText(
+                        "rollout",
+                        "Number of online nodes on each release, such as 2 on 1.4.2, 1 on 1.4.1; empty unless the"
+                                + " releases differ.",
+                        view -> Rollout.summary(view.status().nodes())))
                 .attribute(Field.pairs(
                         "conditions",
                         "State of each service, instance, package and check, by type and name, for metrics collectors.",

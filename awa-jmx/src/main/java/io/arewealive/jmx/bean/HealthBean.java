@@ -8,6 +8,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Health;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Rollout;
 import io.arewealive.status.Section;
 import io.arewealive.status.Sections;
 import io.arewealive.status.Severity;
@@ -82,7 +83,8 @@ final class HealthBean {
                 .attribute(Field.text(
                         "subjects",
                         "For monitoring systems: the subjects of up to " + MAX_SUBJECTS
-                                + " packages, services and jobs, one per line, whether or not they have a problem.",
+                                + " packages, services, jobs and health checks, one per line, whether or not they have"
+                                + " a problem.",
                         HealthBean::subjects))
                 .operations(WriteOperations.operations(
                         awa,
@@ -97,6 +99,9 @@ final class HealthBean {
 
     private static String summary(ClusterStatus status) {
         String nodes = status.summary().online() + " of " + status.summary().total() + " nodes online"
+                + Rollout.summary(status.nodes())
+                        .map(releases -> " (" + releases + ")")
+                        .orElse("")
                 + (status.quorum() ? "" : ", no quorum") + maintenance(status);
         List<Problem> problems = alarms(status).toList();
         if (problems.isEmpty()) {
@@ -164,7 +169,10 @@ final class HealthBean {
         return Stream.of(
                         sections.of(Section.PACKAGES).stream().map(each -> SubjectKind.PACKAGE.of(each.name())),
                         sections.of(Section.SERVICES).stream().map(each -> SubjectKind.SERVICE.of(each.name())),
-                        sections.of(Section.JOBS).stream().map(each -> SubjectKind.JOB.of(each.name())))
+                        sections.of(Section.JOBS).stream().map(each -> SubjectKind.JOB.of(each.name())),
+                        sections.of(Section.HEALTH_CHECKS).stream()
+                                .map(each -> SubjectKind.HEALTH_CHECK.of(each.name()))
+                                .distinct())
                 .flatMap(Function.identity())
                 .limit(MAX_SUBJECTS)
                 .collect(Collectors.joining("\n"));
