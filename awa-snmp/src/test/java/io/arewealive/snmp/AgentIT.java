@@ -104,12 +104,11 @@ class AgentIT {
             assertEquals(walk, bulk);
             List<OID> oids = oids(walk);
             assertEquals(oids.stream().sorted().distinct().toList(), oids);
-            // 19 scalars; 3 nodes with 13 columns, one of which is empty without maintenance, and some of which are
-            // empty for the unknown
-            // node; 30 changes, 1 event, 1 leadership without a problem, 1 package, 1 service, 1 instance, 1 action, 1
-            // check, 1 job, 1 problem, all codes
+            // 20 scalars; 3 nodes with 14 values, except 5 of the unknown node; 30 changes, 1 event, 1 leadership
+            // without a problem, 1 package, 1 service, 1 instance, 1 action, 1 check, 1 job, 1 problem, 1 health
+            // check, all codes
             assertEquals(
-                    19 + 3 * 12 - 5 + 30 * 9 + 10 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + ProblemCode.values().length,
+                    20 + 3 * 14 - 5 + 30 * 9 + 10 + 6 + 9 + 12 + 9 + 8 + 8 + 8 + 5 + 7 + ProblemCode.values().length,
                     oids.size());
         }
     }
@@ -280,7 +279,7 @@ class AgentIT {
                 List<OID> oids = client.walk(new OID(NODES));
 
                 assertEquals(oids.stream().sorted().distinct().toList(), oids);
-                assertEquals(12 * 1_000, oids.size());
+                assertEquals(14 * 1_000, oids.size());
             }
             // All values of one request come from the same snapshot.
             long index =

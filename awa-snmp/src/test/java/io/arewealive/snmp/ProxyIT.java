@@ -54,12 +54,13 @@ class ProxyIT {
 
             assertTrue(get("1.3.6.1.2.1.1.1.0").contains("Linux"));
             List<String> walked = walk();
-            int scalars = 19;
-            int ofNodesAndOneChange = 3 * 12 - 5 + 9;
+            int scalars = 20;
+            int ofNodesAndOneChange = 3 * 14 - 5 + 9;
             int ofTheLeadership = 6;
             int ofThePackage = 9;
             int ofTheService = 12;
             int ofInstanceActionCheckAndJob = 9 + 8 + 8 + 8;
+            int ofTheHealthCheck = 7;
             int ofProblemAndCodes = 5 + ProblemCode.values().length;
             assertEquals(
                     scalars
@@ -68,6 +69,7 @@ class ProxyIT {
                             + ofThePackage
                             + ofTheService
                             + ofInstanceActionCheckAndJob
+                            + ofTheHealthCheck
                             + ofProblemAndCodes,
                     walked.size(),
                     walked::toString);

@@ -2,12 +2,14 @@ package io.arewealive.snmp.mib;
 
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.health.HealthState;
 import io.arewealive.heartbeat.ActionStatus.ActionState;
 import io.arewealive.node.NodeChange.Action;
 import io.arewealive.show.Column;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Role;
+import io.arewealive.status.Rollout;
 import io.arewealive.status.Severity;
 import io.arewealive.status.Summary;
 import java.time.Duration;
@@ -51,8 +53,14 @@ final class Description {
             "The state of a job: waiting, running, retrying, paused, unregistered (no instance has it), failed, lost,"
                     + " overdue, hanging or unknown. An earlier failure stays in awaProblemTable until a run succeeds.",
             List.of(JobState.values()));
+    static final Enumeration<HealthState> HEALTH = new Enumeration<>(
+            "AwaHealth",
+            "The result of a health check, or the worst result on a node: unknown (there is no current result), up,"
+                    + " degraded or down.",
+            List.of(HealthState.UNKNOWN, HealthState.UP, HealthState.DEGRADED, HealthState.DOWN));
+
     static final List<Enumeration<?>> CONVENTIONS =
-            List.of(NODE_STATE, ROLE, SEVERITY, CHANGE_ACTION, PACKAGE_STATE, ACTION_STATE, JOB_STATE);
+            List.of(NODE_STATE, ROLE, SEVERITY, CHANGE_ACTION, PACKAGE_STATE, ACTION_STATE, JOB_STATE, HEALTH);
 
     private Description() {}
 
@@ -98,7 +106,14 @@ final class Description {
                         Syntax.GAUGE,
                         "seconds",
                         "The remaining time of the maintenance window of the reporting node; 0 if it has none.",
-                        Description::remainingMaintenance));
+                        Description::remainingMaintenance),
+                Leaf.of(
+                        20,
+                        "awaClusterRollout",
+                        Syntax.TEXT,
+                        "",
+                        "The number of online nodes on each release of the application; empty unless the releases differ.",
+                        view -> Rollout.summary(view.status().nodes()).orElse("")));
     }
 
     static List<Table<?>> tables() {
@@ -114,7 +129,8 @@ final class Description {
                 ActionColumns.table(),
                 JobColumns.table(),
                 ProblemColumns.table(),
-                ProblemColumns.codes());
+                ProblemColumns.codes(),
+                HealthCheckColumns.table());
     }
 
     static List<NotificationType> notices() {

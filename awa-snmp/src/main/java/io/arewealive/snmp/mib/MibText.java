@@ -40,6 +40,7 @@ public final class MibText {
      * section 10).
      */
     private static final List<Map.Entry<String, String>> REVISIONS = List.of(
+            Map.entry("202701080000Z", "Adds health checks, and the health and release of each node."),
             Map.entry("202701020000Z", "Adds the maintenance window of the reporting node."),
             Map.entry("202612310000Z", "Adds the general notifications of alerts."),
             Map.entry("202612290000Z", "Adds the codes of problems."),
@@ -54,6 +55,9 @@ public final class MibText {
     private static final Set<String> LATER_GROUPS = Set.of("awaCodeGroup");
 
     private static final List<String> MAINTENANCE_OBJECTS = List.of("awaClusterViewerMaintenance");
+    private static final List<String> HEALTH_OBJECTS =
+            List.of("awaClusterRollout", "awaNodeHealth", "awaNodeFailingChecks", "awaNodeRelease", "awaNodeReady");
+
     private static final List<String> ALERT_OBJECTS = List.of("awaEventAlert", "awaEventAlertCode", "awaEventRemedy");
     private static final List<String> ALERT_NOTIFICATIONS =
             List.of("awaAlertRaised", "awaAlertCleared", "awaAlertsReset");
@@ -244,22 +248,13 @@ public final class MibText {
                 "OBJECTS",
                 mib.cluster().stream()
                         .map(Leaf::name)
-                        .filter(name -> !MAINTENANCE_OBJECTS.contains(name))
+                        .filter(name -> !MAINTENANCE_OBJECTS.contains(name) && !HEALTH_OBJECTS.contains(name))
                         .toList(),
                 "The cluster as a whole.",
                 1));
-        for (Table<?> table : mib.tables()) {
-            groups.add(group(
-                    "OBJECT-GROUP",
-                    table.stem() + "Group",
-                    "OBJECTS",
-                    table.columns().stream()
-                            .map(Leaf::name)
-                            .filter(name -> !ALERT_OBJECTS.contains(name))
-                            .toList(),
-                    table.description(),
-                    table.number()));
-        }
+        mib.tables().stream()
+                .filter(table -> !table.stem().equals(HealthCheckColumns.STEM))
+                .forEach(table -> groups.add(group(table)));
         groups.add(group(
                 "NOTIFICATION-GROUP",
                 "awaNotificationGroup",
@@ -293,6 +288,10 @@ public final class MibText {
                 "The maintenance window of the reporting node.",
                 23));
         compliance("awaCompliance4", "The same, with the maintenance window.", groups, 4);
+        groups.add(group(HealthCheckColumns.table()));
+        groups.add(group(
+                "OBJECT-GROUP", "awaHealthGroup", "OBJECTS", HEALTH_OBJECTS, "The health and release of nodes.", 24));
+        compliance("awaCompliance5", "The same, with health checks and releases.", groups, 5);
     }
 
     private void compliance(String name, String description, List<String> groups, int number) {
@@ -305,6 +304,19 @@ public final class MibText {
         line(wrapped(String.join(", ", groups), "        "));
         line("    }");
         line("    ::= { awaCompliances " + number + " }");
+    }
+
+    private String group(Table<?> table) {
+        return group(
+                "OBJECT-GROUP",
+                table.stem() + "Group",
+                "OBJECTS",
+                table.columns().stream()
+                        .map(Leaf::name)
+                        .filter(name -> !ALERT_OBJECTS.contains(name) && !HEALTH_OBJECTS.contains(name))
+                        .toList(),
+                table.description(),
+                table.number());
     }
 
     private String group(

@@ -36,7 +36,11 @@ final class NodeColumns {
                         Leaf.of(14, "awaNodeMaintenanceUntil", column("maintenance.until")),
                         Leaf.of(15, "awaNodeJava", column("java")),
                         Leaf.of(16, "awaNodeReportedBy", column("reportedBy")),
-                        Leaf.of(17, "awaNodeReportedAt", column("reportedAt"))),
+                        Leaf.of(17, "awaNodeReportedAt", column("reportedAt")),
+                        Leaf.of(18, "awaNodeHealth", Description.HEALTH.words(), column("health")),
+                        Leaf.of(19, "awaNodeFailingChecks", column("failingChecks")),
+                        Leaf.of(20, "awaNodeRelease", column("release")),
+                        Leaf.of(21, "awaNodeReady", column("ready"))),
                 View::nodes);
     }
 

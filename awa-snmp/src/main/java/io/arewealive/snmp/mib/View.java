@@ -9,6 +9,7 @@ import io.arewealive.heartbeat.InstanceStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.node.NodeChange;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.HealthCheckStatus;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Section;
@@ -27,6 +28,7 @@ import java.time.Instant;
  * @param instances the instances, by index
  * @param actions the pending and failed actions, by index
  * @param checks the results of scheduled checks, by index
+ * @param healthChecks the results of health checks, by index
  * @param jobs the scheduled jobs, by index
  * @param problems the problems, the most severe first
  * @param changes the newest changes of the node table, by version
@@ -43,6 +45,7 @@ public record View(
         Rows<InstanceStatus> instances,
         Rows<ActionStatus> actions,
         Rows<CheckStatus> checks,
+        Rows<HealthCheckStatus> healthChecks,
         Rows<JobColumns.ObservedJob> jobs,
         Rows<Problem> problems,
         Rows<NodeChange> changes,
@@ -61,6 +64,7 @@ public record View(
                 Rows.named(status.sections().of(Section.INSTANCES), InstanceStatus::name),
                 Rows.ascending(status.sections().of(Section.ACTIONS), ActionStatus::id),
                 Rows.named(status.sections().of(Section.CHECKS), CheckStatus::subject),
+                Rows.named(status.sections().of(Section.HEALTH_CHECKS), check -> check.name() + "/" + check.node()),
                 JobColumns.rows(status),
                 Rows.numbered(status.problems()),
                 changes,
@@ -82,6 +86,7 @@ public record View(
                 instances,
                 actions,
                 checks,
+                healthChecks,
                 jobs,
                 problems,
                 otherChanges,

@@ -61,6 +61,11 @@ class MibTextTest {
                 states.startsWith("waiting(1), starting(2), running(3), degraded(4), halting(5), halted(6), failing(7),"
                         + " failed(8), blocked(9)"),
                 states);
+        assertEquals(AwaMib.DEFAULT_ROOT + ".1.2.1.18", mib.oid("awaNodeHealth").toString());
+        assertEquals(
+                AwaMib.DEFAULT_ROOT + ".1.14.1.5",
+                mib.oid("awaHealthCheckSeverity").toString());
+        assertEquals("unknown(1), up(2), degraded(3), down(4)", Description.HEALTH.listed());
         assertEquals("unknown(1), online(2), suspect(3), offline(4), left(5)", Description.NODE_STATE.listed());
         assertEquals("none(1), observer(2), voter(3), leader(4), witness(5)", Description.ROLE.listed());
     }

@@ -21,6 +21,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NotificationSelectorTest {
 
     @Test
+    void sendsNothingForTheHistoryOfANodesHealth() {
+        var change = new Event(
+                EventStream.LOCAL,
+                1,
+                Instant.EPOCH,
+                EventType.DEGRADED,
+                Severity.INFO,
+                "web-1",
+                "the health of web-1 is down: queue",
+                Map.of("health", "down", "failingChecks", "queue"));
+
+        assertEquals(Optional.empty(), new NotificationSelector(Set.of()).of(change));
+    }
+
+    @Test
     void supportsExactlyTypesWithNotification() {
         Map<String, String> details = Map.of("job", "report", "code", "ER0023");
         List<String> supported = Arrays.stream(EventType.values())
