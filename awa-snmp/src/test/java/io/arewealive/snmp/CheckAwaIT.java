@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.arewealive.failover.JobState;
 import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.PackageStatus.PackageState;
+import io.arewealive.health.HealthState;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.HealthCheckStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
@@ -15,6 +17,7 @@ import io.arewealive.status.Role;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
+import io.arewealive.testkit.Statuses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -116,7 +119,7 @@ class CheckAwaIT {
                 "--quorum bad                    | --quorum bad: must be ok, warning or critical",
                 "--conf /nonexistent/awa-snmp    | --conf /nonexistent/awa-snmp: snmp.conf is missing or not readable",
                 "--warn                          | unknown option --warn; try check_awa --help",
-                "--node a --package b            | --job, --node, --package and --service are a check each; give one of them",
+                "--node a --package b            | --health, --job, --node, --package and --service are a check each; give one of them",
                 "-w                              | -w needs a value; try check_awa --help"
             })
     void reportsInvalidUsageAsUnknownInOneLine(String options, String line) throws Exception {
@@ -504,6 +507,7 @@ class CheckAwaIT {
         "schedule nightly, --job nightly, 0",
         "package db, --package db, 0",
         "package gone, --package gone, 0",
+        "health check queue, --health queue, 0",
         "service shop2, --service shop, 2",
         "package shop, --service shop, 2"
     })
@@ -513,7 +517,7 @@ class CheckAwaIT {
 
         assertEquals(
                 ofCluster,
-                check("127.0.0.1:" + port, "--except service:shop,job:nightly,package:db,package:gone")
+                check("127.0.0.1:" + port, "--except service:shop,job:nightly,package:db,package:gone,health:queue")
                         .exitCode());
         assertEquals(
                 2 - ofCluster, check("127.0.0.1:" + port, own + " --dependent").exitCode());
@@ -611,5 +615,49 @@ class CheckAwaIT {
         Tool check = check("127.0.0.1:" + port, "--node web-2");
 
         assertTrue(check.out().startsWith("AWA WARNING - demo: web-2 has left gracefully (seen"), check::out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INFO, 0", "WARNING, 1", "CRITICAL, 1"})
+    void nodeCheckNamesFailingHealthChecksButLeavesTheHostUp(Severity severity, int exitCode) throws Exception {
+        var node = ExampleNode.node("web-1", NodeState.ONLINE, Role.LEADER);
+        awa.updateStatus(List.of(Statuses.withHealth(node, HealthState.DOWN, "1.4.2", "mail", "queue")), true);
+        awa.set(
+                Section.HEALTH_CHECKS,
+                List.of(Examples.queueDown("web-1", severity, ""), Examples.queueDown("web-2", Severity.WARNING, "")));
+
+        Tool check = check("127.0.0.1:" + port, "--node web-1");
+
+        assertTrue(check.out().contains("web-1 is online; its health is down: mail, queue (seen"), check::out);
+        assertEquals(exitCode, check.exitCode(), check::out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INFO, 0", "WARNING, 1", "CRITICAL, 2"})
+    void healthCheckHasTheSeverityOfItsProblem(Severity severity, int exitCode) throws Exception {
+        awa.report(problem(ProblemCode.HEALTH_CHECK_FAILED, severity, "health check queue"));
+
+        Tool check = check("127.0.0.1:" + port, "--health queue");
+
+        assertTrue(check.out().contains("health check queue: is wrong [health-check-failed]"), check::out);
+        assertEquals(exitCode, check.exitCode(), check::out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UP, queue, 0, health check queue is up on 1 of 1 nodes",
+        "UNKNOWN, queue, 3, has a current result",
+        "UP, mail, 3, has a current result"
+    })
+    void healthCheckWithoutAResultIsUnknown(HealthState state, String name, int exitCode, String text)
+            throws Exception {
+        awa.set(
+                Section.HEALTH_CHECKS,
+                List.of(new HealthCheckStatus("queue", "web-1", state, Severity.INFO, false, Examples.NOON, "")));
+
+        Tool check = check("127.0.0.1:" + port, "--health " + name);
+
+        assertTrue(check.out().contains(text), check::out);
+        assertEquals(exitCode, check.exitCode(), check::out);
     }
 }

@@ -28,6 +28,7 @@ record IcingaObjects(NagiosObjects objects) {
                 "    \"--service\" = \"$awa_service$\"",
                 "    \"--job\" = \"$awa_job$\"",
                 "    \"--package\" = \"$awa_package$\"",
+                "    \"--health\" = \"$awa_health$\"",
                 "    \"--dependent\" = { set_if = \"$awa_dependent$\" }",
                 "    \"--nodes-only\" = { set_if = \"$awa_nodes_only$\" }",
                 "    \"--quorum\" = \"$awa_quorum$\"",
@@ -91,7 +92,7 @@ record IcingaObjects(NagiosObjects objects) {
     }
 
     /**
-     * Returns the checks of services, jobs and packages, and a quorum check that sends no notifications.
+     * Returns the checks of services, jobs, packages and health checks, and a quorum check that sends no notifications.
      *
      * <p>The other checks are UNKNOWN while there is no quorum. They depend on the quorum check, so that Icinga
      * suppresses their notifications during that time. A filter for the UNKNOWN state cannot be used instead, because

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * Creates the configuration objects for Nagios and Icinga 2. Each permanent node gets a host, which is up while the
- * cluster reports the node as online. The cluster also gets a host, with one check for each service, job and package,
- * and one check for all other problems.
+ * cluster reports the node as online. The cluster also gets a host, with one check for each service, job, package and
+ * health check, and one check for all other problems.
  *
  * @param cluster the name of the cluster
  * @param nodes the nodes that get a host

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A service, job or package that gets its own check in Nagios or Icinga.
+ * A service, job, package or health check that gets its own check in Nagios or Icinga.
  *
  * @param kind the {@code check_awa} option that selects the object, without dashes
  */
@@ -26,7 +26,7 @@ public record ObjectCheck(String kind, String name) {
     private static final int MAX_LIST_LENGTH = 6_000;
 
     /**
-     * Returns the packages, services and jobs that can have their own check. An object is left out if its name is
+     * Returns the packages, services, jobs and health checks that can have their own check. An object is left out if its name is
      * unsafe, or if it does not fit into the {@code --except} list. The cluster check covers the objects that are left
      * out.
      */
@@ -35,6 +35,10 @@ public record ObjectCheck(String kind, String name) {
         status.sections().of(Section.PACKAGES).forEach(each -> all.add(new ObjectCheck("package", each.name())));
         status.sections().of(Section.SERVICES).forEach(each -> all.add(new ObjectCheck("service", each.name())));
         status.jobs().forEach(each -> all.add(new ObjectCheck("job", each.name())));
+        status.sections().of(Section.HEALTH_CHECKS).stream()
+                .map(each -> new ObjectCheck("health", each.name()))
+                .distinct()
+                .forEach(all::add);
         all.removeIf(each -> !SAFE_NAME.matcher(each.name()).matches());
         int length = 0;
         for (int i = 0; i < all.size(); i++) {

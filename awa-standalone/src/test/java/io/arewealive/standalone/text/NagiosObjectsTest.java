@@ -14,6 +14,7 @@ import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Section;
+import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.Statuses;
 import java.util.List;
@@ -103,6 +104,7 @@ class NagiosObjectsTest {
                     "--service" = "$awa_service$"
                     "--job" = "$awa_job$"
                     "--package" = "$awa_package$"
+                    "--health" = "$awa_health$"
                     "--dependent" = { set_if = "$awa_dependent$" }
                     "--nodes-only" = { set_if = "$awa_nodes_only$" }
                     "--quorum" = "$awa_quorum$"
@@ -172,6 +174,26 @@ class NagiosObjectsTest {
                 .collect(Collectors.joining(","));
         assertTrue(own.startsWith("package:db,service:shop,job:report-0,") && own.length() <= 6_000, own);
         assertTrue(lines.contains("    check_command       awa-orders!db-1!--except " + own));
+    }
+
+    @Test
+    void healthCheckGetsOneServiceForAllNodes() {
+        ClusterStatus status = cluster(List.of())
+                .with(
+                        Section.HEALTH_CHECKS,
+                        List.of(
+                                Examples.queueDown("web-1", Severity.CRITICAL, ""),
+                                Examples.queueDown("web-2", Severity.CRITICAL, "")));
+
+        List<String> commands = NagiosObjects.of(status, List.of("db-1")).nagios().stream()
+                .filter(line -> line.contains("check_command") && line.contains("queue"))
+                .toList();
+
+        assertEquals(
+                List.of(
+                        "    check_command       awa-orders!db-1!--except health:queue",
+                        "    check_command       awa-orders!db-1!--health queue --dependent"),
+                commands);
     }
 
     @Test
