@@ -346,7 +346,7 @@ zabbix_export:
                   tags: [{tag: scope, value: availability}]
                   description: 'The manual explains it: troubleshooting.md#{#CODE}'
         - uuid: daba70a048524f349fb5ac9ee0e9518c
-          name: 'AWA: jobs, packages and services'
+          name: 'AWA: jobs, packages, services and health checks'
           type: DEPENDENT
           key: awa.subject.discovery
           delay: '0'
@@ -681,6 +681,42 @@ zabbix_export:
               username: '{$AWA.JMX.USER}'
               password: '{$AWA.JMX.PASSWORD}'
               description: 'online, suspect, offline, left or unknown.'
+            - uuid: 2209fedbb9bd491eb1780359ecceb731
+              name: 'Node {#JMXNAME} seen by {#JMXNODE}: health'
+              type: JMX
+              key: 'jmx["{#JMXOBJ}",Health]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
+              value_type: CHAR
+              trends: '0'
+              delay: 30s
+              jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
+              username: '{$AWA.JMX.USER}'
+              password: '{$AWA.JMX.PASSWORD}'
+              description: 'The worst result of its health checks: up, degraded, down or unknown.'
+              preprocessing:
+                - type: CHECK_NOT_SUPPORTED
+                  parameters:
+                    - ''
+                  error_handler: CUSTOM_VALUE
+                  error_handler_params: 'unknown'
+            - uuid: 95da366eb73f463e9963cbe5499879e5
+              name: 'Node {#JMXNAME} seen by {#JMXNODE}: release'
+              type: JMX
+              key: 'jmx["{#JMXOBJ}",Release]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#JMXNAME}'}, {tag: component, value: awa}]
+              value_type: CHAR
+              trends: '0'
+              delay: 30s
+              jmx_endpoint: 'service:jmx:rmi:///jndi/rmi://{HOST.CONN}:{HOST.PORT}/jmxrmi'
+              username: '{$AWA.JMX.USER}'
+              password: '{$AWA.JMX.PASSWORD}'
+              description: 'The release of the application; empty if it has none.'
+              preprocessing:
+                - type: CHECK_NOT_SUPPORTED
+                  parameters:
+                    - ''
+                  error_handler: CUSTOM_VALUE
+                  error_handler_params: 'unknown'
             - uuid: 39aca4e1bfdc450dbe33a85f671ab6ed
               name: 'Node {#JMXNAME} seen by {#JMXNODE}: alarm'
               type: DEPENDENT

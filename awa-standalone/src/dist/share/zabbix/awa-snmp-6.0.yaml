@@ -199,9 +199,10 @@ zabbix_export:
                     }
                   }
 
-                  // Returns the alarm of a node, job, package or service if that has a trigger for the problem, and otherwise that of its code.
+                  // Returns the alarm of a node, job, package, service or health check if that has a trigger for the problem, and otherwise that of its code.
                   function keyOf(code, severity, subject) {
                     if (code === 'no-quorum') return 'quorum';
+                    if (/^health check /.test(subject)) return subject;
                     if (code === 'node-offline' && severity === 'warning') return 'code instance-lost'; // its code a few seconds later
                     if (/^node-(offline|suspect|left)$/.test(code)) return 'node ' + subject;
                     if (/^(job-(failed|lost|overdue|hanging)|package-(not-running|not-stopped|failed))$/.test(code)) return subject;
@@ -222,7 +223,7 @@ zabbix_export:
                     return hash(cluster['{#CLUSTER}'], 1e4) * 1e7 + fitness * 1e6 + hash(cluster['{#VIEWER}'], 1e6);
                   }
 
-                  var rows = JSON.parse(value), alarms = {}, codes = {}, causes = [], count = 0, inMaintenance = false, health = 0, jobs = {}, lost = 0;
+                  var rows = JSON.parse(value), alarms = {}, codes = {}, checks = {}, causes = [], count = 0, inMaintenance = false, health = 0, jobs = {}, lost = 0;
                   var cluster = rows.filter(function (row) { return row['{#QUORUM}']; })[0];
                   if (!cluster) throw 'The agent has no objects of AWA. Check the macro AWA.ROOT.';
                   var hasQuorum = cluster['{#QUORUM}'] === '1';
@@ -230,6 +231,7 @@ zabbix_export:
                     var code = row['{#CODE}'], severity = {2: 'warning', 3: 'critical'}[row['{#SEVERITY}']], subject = decoded(row['{#SUBJECT}'] || '');
                     if (row['{#KNOWN}']) codes[row['{#KNOWN}']] = true;
                     if (code === 'maintenance' && subject === 'cluster') inMaintenance = true;
+                    if (/^health check /.test(subject)) checks[subject.slice(13)] = true; // usually before the failure raises an alert
                     if (!code || !severity) return;
                     var key = keyOf(code, severity, subject), text = subject + ' [' + code + ']';
                     health = Math.max(health, severity === 'critical' ? 2 : 1);
@@ -258,6 +260,7 @@ zabbix_export:
                   if (expected && found !== expected) alarms = {expected: 'the cluster ' + found + ' answers, not ' + expected};
                   else alarms.expected = 'ok';
                   alarms.count = String(count);
+                  alarms.checks = JSON.stringify(Object.keys(checks).sort().map(function (name) { return {'{#NAME}': name}; }));
                   alarms.codes = JSON.stringify(Object.keys(codes).sort().map(function (code) {
                     var isLocal = /^(alerts-not-recorded|node-failed|status-outdated)$/.test(code); // no other server learns of these
                     return {'{#CODE}': code, '{#LOCAL}': isLocal ? 1 : 0};
@@ -810,6 +813,68 @@ zabbix_export:
                   dependencies:
                     - name: 'AWA: no server answers'
                       expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
+        - uuid: 00ccc3f0aa724592a9172b4fb2565ffb
+          name: 'AWA: health checks'
+          type: DEPENDENT
+          key: awa.health.discovery
+          delay: '0'
+          lifetime: 30d
+          description: 'The health checks of the application, each from its first failure.'
+          preprocessing:
+            - type: REGEX
+              parameters:
+                - '(?m)^checks=(.*)'
+                - \1
+            - type: DISCARD_UNCHANGED_HEARTBEAT
+              parameters:
+                - 1h
+          master_item:
+            key: 'awa.alarms'
+          item_prototypes:
+            - uuid: 2eeec5270faf4e58b200884740f72190
+              name: 'AWA health check {#NAME}: alarm'
+              type: DEPENDENT
+              key: 'awa.health.alarm[{#NAME}]'
+              tags: [{tag: component, value: health}, {tag: check, value: '{#NAME}'}]
+              delay: '0'
+              history: 7d
+              trends: '0'
+              value_type: TEXT
+              preprocessing:
+                - type: REGEX
+                  parameters:
+                    - '(?m)^(?:health check {#NAME}|\*)=(.*)'
+                    - \1
+                  error_handler: DISCARD_VALUE
+              master_item:
+                key: 'awa.alarms'
+              trigger_prototypes:
+                - uuid: 28b1c3bb464f4ce0892b71459d9ec724
+                  expression: 'count(/AWA by SNMP/awa.health.alarm[{#NAME}],#2,"regexp","^warning")=2 and last(/AWA by SNMP/awa.reporter)=1'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.health.alarm[{#NAME}],#2,"regexp","^warning")=0'
+                  name: 'AWA: warning of health check {#NAME}'
+                  event_name: 'AWA: warning of health check {#NAME}{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
+                  priority: WARNING
+                  tags: [{tag: scope, value: availability}]
+                  description: 'The manual explains it: troubleshooting.md#health-check-failed'
+                  dependencies:
+                    - name: 'AWA: no server answers'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
+                - uuid: 269a6db12a5d4384a9d39d623ad0307d
+                  expression: 'count(/AWA by SNMP/awa.health.alarm[{#NAME}],#2,"regexp","^critical")=2 and last(/AWA by SNMP/awa.reporter)=1'
+                  recovery_mode: RECOVERY_EXPRESSION
+                  recovery_expression: 'count(/AWA by SNMP/awa.health.alarm[{#NAME}],#2,"regexp","^critical")=0'
+                  name: 'AWA: critical problem of health check {#NAME}'
+                  event_name: 'AWA: critical problem of health check {#NAME}{{ITEM.VALUE}.regsub("^\w+(?:: [^:]*(: .*? \[[a-z-]+\]);)?", "\1")}'
+                  opdata: 'Latest poll: {{ITEM.LASTVALUE1}.regsub("(.*)", "\1")}'
+                  priority: HIGH
+                  tags: [{tag: scope, value: availability}]
+                  description: 'The manual explains it: troubleshooting.md#health-check-failed'
+                  dependencies:
+                    - name: 'AWA: no server answers'
+                      expression: 'nodata(/AWA by SNMP/awa.cluster.online,2m)=1 and last(/AWA by SNMP/awa.silence)=1 and last(/AWA by SNMP/awa.maintenance)=0'
         - uuid: 5fc66986828e40398a2a8892b7885d4c
           name: 'AWA: nodes'
           type: SNMP_AGENT
@@ -866,6 +931,36 @@ zabbix_export:
               delay: 30s
               valuemap:
                 name: 'AWA node role'
+            - uuid: 5414bf01ea4e4bbaa51d03f9ee2aeace
+              name: 'AWA {#NAME}: health'
+              type: SNMP_AGENT
+              snmp_oid: '{$AWA.ROOT}.1.2.1.18.{#SNMPINDEX}'
+              key: 'awa.node.health[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
+              delay: 30s
+              valuemap:
+                name: 'AWA node health'
+              preprocessing:
+                - type: CHECK_NOT_SUPPORTED
+                  parameters:
+                    - ''
+                  error_handler: CUSTOM_VALUE
+                  error_handler_params: '1'
+            - uuid: 1ceffe3a8a0141a7b31c18f6fb39958d
+              name: 'AWA {#NAME}: release'
+              type: SNMP_AGENT
+              snmp_oid: '{$AWA.ROOT}.1.2.1.20.{#SNMPINDEX}'
+              key: 'awa.node.release[{#NAME}]'
+              tags: [{tag: component, value: node}, {tag: node, value: '{#NAME}'}]
+              delay: 1m
+              trends: '0'
+              value_type: CHAR
+              preprocessing:
+                - type: CHECK_NOT_SUPPORTED
+                  parameters:
+                    - ''
+                  error_handler: CUSTOM_VALUE
+                  error_handler_params: 'unknown'
             - uuid: b45e2786fa094dda81fdbcab4188bdf9
               name: 'AWA {#NAME}: version of its node table'
               type: SNMP_AGENT
@@ -1321,6 +1416,17 @@ zabbix_export:
               newvalue: 'cluster unreachable'
             - value: '3'
               newvalue: 'SNMP failure'
+        - uuid: da9946c0b7714b7eb9a1115a996b30f1
+          name: 'AWA node health'
+          mappings:
+            - value: '1'
+              newvalue: 'unknown'
+            - value: '2'
+              newvalue: 'up'
+            - value: '3'
+              newvalue: 'degraded'
+            - value: '4'
+              newvalue: 'down'
         - uuid: e6523a7bca68458181a52a8f12a9e3f7
           name: 'AWA node role'
           mappings:
