@@ -204,6 +204,21 @@ groups:
           severity: warning
         annotations:
           summary: 'The check {{ $labels.name }} fails on {{ $labels.node }}.'
+      # Health checks need no quorum. An isolated node is ignored only while other nodes have one.
+      - record: awa:health_check:failing
+        expr: >-
+          count by (namespace, cluster, name, severity) (
+          label_replace(awa_health_check_info{level!="info"}, "severity", "$1", "level", "(.*)")
+          unless on (namespace, cluster, viewer) (awa_quorum == 0 and on (namespace, cluster) awa_quorum == 1))
+      - alert: AwaHealthCheckFailed
+        expr: >-
+          awa:health_check:failing{severity="critical"}
+          or on (namespace, cluster, name) awa:health_check:failing
+          or count by (namespace, cluster, name, severity) (ALERTS{alertname="AwaHealthCheckFailed", alertstate="firing"}) and on (namespace, cluster) awa:unknown unless on (namespace, cluster) awa_quorum
+        for: 1m
+        annotations:
+          summary: 'The health check {{ $labels.name }} of {{ $labels.cluster }} fails.'
+          description: 'The status names the instances and the cause. The manual explains it: troubleshooting.md#health-check-failed'
       - alert: AwaDiskFailed
         expr: >-
           awa_log_disk_failed == 1 unless on (namespace, cluster) awa:problem:muted{code="log-not-writable"}
@@ -253,6 +268,7 @@ groups:
           or label_replace(ALERTS{alertname="AwaJobOverdue"}, "code", "job-overdue", "", "")
           or label_replace(ALERTS{alertname="AwaServiceDown"}, "code", "service-down", "", "")
           or label_replace(ALERTS{alertname="AwaCheckFailed"}, "code", "check-failed", "", "")
+          or label_replace(ALERTS{alertname="AwaHealthCheckFailed"}, "code", "health-check-failed", "", "")
           or label_replace(ALERTS{alertname="AwaDiskFailed"}, "code", "log-not-writable", "", "")
           or label_replace(ALERTS{alertname="AwaKeysExpire"}, "code", "keys-expiring", "", ""))
       # All other problems. An instance that is offline has the code instance-lost a few seconds later.

@@ -19,6 +19,37 @@ tests:
         exp_samples:
           - {labels: '{alertname="AwaNodeOffline",node="x"}', value: 1}
           - {labels: '{alertname="AwaNodeIsolated",viewer="x"}', value: 1}
+  - name: each failing health check fires once
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="b"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",viewer="x"}', values: '0+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="a",name="queue",node="a",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="a",name="queue",node="b",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="b",name="queue",node="b",level="warning"}', values: '1+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="a",name="mail",node="b",level="warning"}', values: '1+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="a",name="ldap",node="a",level="info"}', values: '1+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="x",name="cache",node="x",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="health-check-failed",severity="critical"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="health-check-failed",severity="warning"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, name, severity) (ALERTS{alertstate="firing", alertname=~"Awa(HealthCheckFailed|Problem)"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaHealthCheckFailed",name="queue",severity="critical"}', value: 1}
+          - {labels: '{alertname="AwaHealthCheckFailed",name="mail",severity="warning"}', value: 1}
+  - name: a health check fires without a quorum
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",viewer="a"}', values: '0+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",viewer="a",name="queue",node="a",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_problem{cluster="c",viewer="a",code="health-check-failed",severity="critical"}', values: '1+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, name, severity) (ALERTS{alertstate="firing", alertname=~"Awa(HealthCheckFailed|Problem)"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaHealthCheckFailed",name="queue",severity="critical"}', value: 1}
   - name: no node has a quorum
     interval: 1m
     input_series:

@@ -4,6 +4,7 @@ import io.arewealive.Awa;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.health.HealthState;
 import io.arewealive.log.LogMember;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.ChangeHash;
@@ -66,6 +67,11 @@ public final class ExampleCluster {
 
     public synchronized void change(String node, Map<String, ?> columns) {
         nodes.put(node, NodeStatus.COLUMNS.with(nodes.get(node), columns));
+    }
+
+    /** Makes a node an application instance with this health and release. */
+    public synchronized void setHealth(String node, HealthState health, String release, String... failingChecks) {
+        nodes.put(node, Statuses.withHealth(nodes.get(node), health, release, failingChecks));
     }
 
     /** Changes the state of a node, with the event and the problem that a real node reports. */

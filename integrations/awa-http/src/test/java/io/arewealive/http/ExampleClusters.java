@@ -8,10 +8,13 @@ import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
 import io.arewealive.failover.RunStatus;
 import io.arewealive.failover.ScheduleStatus;
+import io.arewealive.health.HealthState;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
+import io.arewealive.status.HealthCheckStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
@@ -90,6 +93,25 @@ public final class ExampleClusters {
                         service("orders-db", "postgresql", StateCode.RUNNING, "09-12T03:22:00"),
                         service("shop", "nginx", StateCode.CERTIFICATE_ENDS, "11-20T11:49:10")));
         cluster.set(Section.CHECKS, List.of(check("db-1"), check("db-2")));
+        return cluster;
+    }
+
+    /** Lets db-1 run release 1.4.1, and db-2 release 1.4.2 with the health check {@code queue} down. */
+    public static ExampleCluster withQueueDown(ExampleCluster cluster, String text) {
+        cluster.setHealth("db-1", HealthState.UP, "1.4.1");
+        cluster.setHealth("db-2", HealthState.DOWN, "1.4.2", "queue");
+        cluster.set(
+                Section.HEALTH_CHECKS,
+                List.of(
+                        new HealthCheckStatus("queue", "db-1", HealthState.UP, Severity.INFO, true, cluster.now(), ""),
+                        new HealthCheckStatus(
+                                "queue", "db-2", HealthState.DOWN, Severity.WARNING, true, cluster.now(), text)));
+        cluster.add(new Problem(
+                ProblemCode.HEALTH_CHECK_FAILED,
+                Severity.WARNING,
+                "health check queue",
+                "down on db-2: " + text,
+                "see the application's log on db-2, and check its access to queue"));
         return cluster;
     }
 

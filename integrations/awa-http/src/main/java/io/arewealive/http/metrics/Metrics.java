@@ -37,6 +37,7 @@ public final class Metrics {
         out.counter("awa_leases_lost_total", "Number of leases that this node could not renew in time.")
                 .sample(awa.failover().lostLeases());
         NodeMetrics.add(out, status, log);
+        HealthMetrics.add(out, status);
         WorkMetrics.add(out, status);
         return out.toString();
     }

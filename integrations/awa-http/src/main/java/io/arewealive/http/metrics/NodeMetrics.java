@@ -20,7 +20,7 @@ final class NodeMetrics {
         for (NodeState state : NodeState.values()) {
             out.sample(nodes.stream().filter(node -> node.state() == state).count(), "state", state.word());
         }
-        out.gauge("awa_node_info", "State, role, lifetime and version of a node, as labels.");
+        out.gauge("awa_node_info", "State, role, lifetime and AWA version of a node, as labels.");
         nodes.forEach(node -> out.sample(
                 1,
                 NODE,

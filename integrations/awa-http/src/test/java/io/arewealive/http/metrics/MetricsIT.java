@@ -34,7 +34,7 @@ class MetricsIT {
     private static final String OF_THE_STARTER = "awa_problem_severity awa_jobs_failed";
     private static final Pattern NAME = Pattern.compile("\\bawa_[a-z_]+");
 
-    private final ExampleCluster cluster = ExampleClusters.withOutage(30);
+    private final ExampleCluster cluster = ExampleClusters.withQueueDown(ExampleClusters.withOutage(30), "refused");
 
     @BeforeEach
     void addKeysAndDisk(@TempDir Path data) {
@@ -68,6 +68,12 @@ class MetricsIT {
                                 "awa_keys_expiry_timestamp_seconds{} 2000000000",
                                 "awa_leadership_info{name=\"import\",node=\"db-2\"} 1",
                                 "awa_package_running{name=\"web\"} 1",
+                                "awa_node_health_info{node=\"db-2\",health=\"down\"} 1",
+                                "awa_node_health_info{node=\"db-4\",health=\"unknown\"} 1",
+                                "awa_node_release_info{node=\"db-2\",release=\"1.4.2\"} 1",
+                                "awa_node_ready{node=\"db-2\"} 0",
+                                "awa_health_check_info{name=\"queue\",node=\"db-2\",state=\"down\",level=\"warning\"} 1",
+                                "awa_health_check_up{name=\"queue\",node=\"db-1\"} 1",
                                 "awa_service_info{name=\"shop\",state=\"certificate ends soon\",level=\"warning\"} 1",
                                 "awa_check_passed{name=\"disk\",node=\"db-1\"} 1")),
                 samples()::toString);
@@ -80,6 +86,7 @@ class MetricsIT {
         List<String> unknown = List.of(
                 "awa_node_online{node=\"db-4\"",
                 "awa_node_latency_seconds{node=\"db-3\"",
+                "awa_node_ready{node=\"db-4\"",
                 "awa_package_running",
                 "awa_leadership_has_leader");
 
