@@ -29,6 +29,8 @@ class FailureMessagesTest {
         cluster.add(new Problem(ProblemCode.JOB_FAILED, Severity.WARNING, "job report", message, "see the log"));
         cluster.record(EventType.DEGRADED, Severity.WARNING, "job report: " + message, Map.of("alert", "1"));
         cluster.record(EventType.SERVICE, Severity.WARNING, "shop does not respond: " + PRIVATE, Map.of());
+        ExampleClusters.withQueueDown(cluster, PRIVATE);
+        cluster.change("db-2", Map.of("tags", Map.of("owner", PRIVATE)));
         cluster.set(Section.SERVICES, List.of(Examples.shop(StateCode.SILENT, PRIVATE)));
     }
 

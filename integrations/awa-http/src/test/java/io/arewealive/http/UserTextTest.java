@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.event.EventType;
+import io.arewealive.health.HealthState;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.status.NodeState;
@@ -78,6 +79,7 @@ class UserTextTest {
 
     private static StatusHandler handlerWith(String text) {
         var cluster = new ExampleCluster(3).setState("db-2", NodeState.OFFLINE, text);
+        ExampleClusters.withQueueDown(cluster, text).setHealth("db-3", HealthState.DOWN, text, text);
         cluster.change("db-2", Map.of("name", text, "software", text));
         cluster.add(new Problem(Severity.CRITICAL, text + "!", text, text));
         cluster.record(EventType.SERVICE, Severity.WARNING, text, Map.of());

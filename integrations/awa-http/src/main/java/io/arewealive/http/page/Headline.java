@@ -6,11 +6,13 @@ import io.arewealive.status.LocalState;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +23,9 @@ record Headline(Tone tone, String text, Optional<Instant> since) {
 
     private static final Pattern END_OF_CLAUSE = Pattern.compile("[:;,] | \\(");
     private static final int MAX_LENGTH = 90;
+
+    /** The problems whose first clause would omit the cause, or some of the affected nodes. */
+    private static final Set<ProblemCode> SHOWN_WHOLE = Set.of(ProblemCode.HEALTH_CHECK_FAILED);
 
     static Headline of(ClusterStatus status, LocalState.Phase phase, Past past, ProblemTimes times) {
         Tone tone = switch (Health.of(status)) {
@@ -93,7 +98,9 @@ record Headline(Tone tone, String text, Optional<Instant> since) {
     }
 
     private static String describe(Problem problem) {
-        String text = problem.subject() + ": " + END_OF_CLAUSE.split(problem.message(), 2)[0];
+        String message =
+                SHOWN_WHOLE.contains(problem.code()) ? problem.message() : END_OF_CLAUSE.split(problem.message(), 2)[0];
+        String text = problem.subject() + ": " + message;
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The section with one tile for each node. */
-record NodeTiles(ClusterStatus status, Past past) {
+record NodeTiles(ClusterStatus status, Past past, HealthMarks health) {
 
     private static final int VISIBLE = 9;
 
@@ -40,12 +40,12 @@ record NodeTiles(ClusterStatus status, Past past) {
     }
 
     /**
-     * Returns the nodes in display order: first the nodes that are not online or are in maintenance, then the Raft
+     * Returns the nodes in display order: first the nodes that are not online, unhealthy or in maintenance, then the Raft
      * leader, then the other nodes by most recent outage, and then by role with voters first.
      */
     private List<NodeStatus> byUrgency() {
         return status.nodes().stream()
-                .sorted(Comparator.comparing(NodeTiles::tone)
+                .sorted(Comparator.comparing(this::overallTone)
                         .thenComparing(node -> node.role() != Role.LEADER)
                         .thenComparing(
                                 node -> lastOutage(node)
@@ -58,6 +58,10 @@ record NodeTiles(ClusterStatus status, Past past) {
 
     private Optional<Outage> lastOutage(NodeStatus node) {
         return past.of(node.id()).flatMap(NodeAvailability::lastOutage);
+    }
+
+    private Tone overallTone(NodeStatus node) {
+        return Tone.worse(tone(node), health.alertOf(node));
     }
 
     private static Tone tone(NodeStatus node) {
@@ -79,9 +83,10 @@ record NodeTiles(ClusterStatus status, Past past) {
             case LEADER -> "voter, Raft leader · ";
             default -> node.role().word() + " · ";
         };
-        return new Element("li", tone.cssClass())
+        return new Element("li", overallTone(node).cssClass())
                 .add(new Element("h3").text(node.name() + " ").add(tone.mark(state)))
                 .add(Cards.soft(role + node.address()))
+                .addAll(health.linesOf(node))
                 .addAll(past.of(node.id()).map(NodeAvailability::bars).orElse(List.of()))
                 .add(outage(node))
                 .addAll(past.of(node.id()).flatMap(NodeAvailability::laterGap).map(NodeTiles::gap).stream()

@@ -5,6 +5,7 @@ import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.Rollout;
 import io.arewealive.status.Severity;
 import java.util.List;
 
@@ -40,6 +41,7 @@ final class Overview {
                 .add(fact("Voters", voters + " of " + status.voters().size() + " online"))
                 .add(fact("Quorum", status.quorum() ? "yes" : "no"))
                 .add(fact("Reported by", status.viewer()));
+        Rollout.summary(status.nodes()).ifPresent(releases -> facts.add(fact("Releases", releases)));
         return new Element("header", "card " + headline.tone().cssClass())
                 .set("id", "summary")
                 .add(new Element("div")

@@ -33,6 +33,12 @@ final class ProblemTimes {
         sections.of(Section.INSTANCES)
                 .forEach(each -> bySubject.put(SubjectKind.MACHINE.of(each.name()), each.since()));
         sections.of(Section.CHECKS).forEach(each -> bySubject.put(SubjectKind.ofCheck(each.subject()), each.since()));
+        sections.of(Section.HEALTH_CHECKS).stream()
+                .filter(each -> each.state().isFailing())
+                .forEach(each -> bySubject.merge(
+                        SubjectKind.HEALTH_CHECK.of(each.name()),
+                        each.since(),
+                        (one, other) -> one.isBefore(other) ? one : other));
         sections.of(Section.DRIVERS).forEach(each -> bySubject.put("driver " + each.name(), each.since()));
         sections.of(Section.ACTIONS)
                 .forEach(each -> bySubject.put(SubjectKind.ACTION.of(Long.toString(each.id())), each.since()));

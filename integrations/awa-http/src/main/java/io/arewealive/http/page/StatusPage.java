@@ -80,9 +80,11 @@ public final class StatusPage {
         if (!status.problems().isEmpty()) {
             main.add(Overview.problems(status, times));
         }
+        var health = new HealthMarks(status);
         if (!status.nodes().isEmpty()) {
-            main.add(new NodeTiles(status, past).render());
+            main.add(new NodeTiles(status, past, health).render());
         }
+        health.table().ifPresent(main::add);
         main.addAll(new WorkTables(status).render());
         if (!past.events().isEmpty()) {
             main.add(Overview.events(showsFailures ? past.events() : AnonymousEvents.of(past.events())));

@@ -27,6 +27,10 @@ enum Tone {
         };
     }
 
+    static Tone worse(Tone one, Tone other) {
+        return one.compareTo(other) <= 0 ? one : other;
+    }
+
     String symbol() {
         return symbol;
     }

@@ -180,6 +180,26 @@ class StatusPageTest {
         assertTrue(bytes < 50_000, bytes + " bytes");
     }
 
+    @Test
+    void showsHealthAndReleaseOfEachNode() {
+        ExampleCluster cluster = ExampleClusters.withQueueDown(new ExampleCluster(3), "refused");
+
+        String text = visibleText(cluster);
+
+        assertEquals("▲ orders: health check queue: down on db-2: refused", title(cluster, RUNNING));
+        assertContains(text, "Releases 1 on 1.4.2, 1 on 1.4.1");
+        assertContains(text, "10.0.0.2:7800 Health down : queue Release 1.4.2");
+        assertContains(text, "10.0.0.3:7800 Health unknown");
+        assertContains(text, "queue essential db-2 down refused");
+    }
+
+    @Test
+    void omitsHealthAndReleaseIfNoNodeHasThem() {
+        String text = visibleText(new ExampleCluster(3));
+
+        assertFalse(text.contains("Health") || text.contains("Release"), text);
+    }
+
     private static String html(ExampleCluster cluster, LocalState state) {
         return new StatusPage(cluster.awa().events(), true)
                 .render(cluster.status(), state)
