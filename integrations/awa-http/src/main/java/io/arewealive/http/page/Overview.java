@@ -40,6 +40,8 @@ final class Overview {
                         status.summary().online() + " of " + status.summary().total() + " online"))
                 .add(fact("Voters", voters + " of " + status.voters().size() + " online"))
                 .add(fact("Quorum", status.quorum() ? "yes" : "no"))
+                .add(fact("Raft leader", status.leader().orElse("none")))
+                .add(fact("Node table", "version " + status.version()))
                 .add(fact("Reported by", status.viewer()));
         Rollout.summary(status.nodes()).ifPresent(releases -> facts.add(fact("Releases", releases)));
         return new Element("header", "card " + headline.tone().cssClass())

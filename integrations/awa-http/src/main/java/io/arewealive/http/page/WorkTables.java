@@ -37,7 +37,7 @@ record WorkTables(ClusterStatus status) {
         List<LeadershipStatus> leaderships = status.leaderships().stream()
                 .filter(each -> !each.name().startsWith(PackageStatus.LEADERSHIP_PREFIX))
                 .toList();
-        add(tables, "Leaderships", List.of("Name", "Leader", "Since", "Standby"), leaderships, WorkTables::leadership);
+        add(tables, "Leaderships", List.of("Name", "Held by", "Since", "Standby"), leaderships, WorkTables::leadership);
         add(tables, "Jobs", List.of("Name", "State", "Last success", "Next run"), status.jobs(), WorkTables::job);
         List<RunStatus> runs = status.sections().of(Section.RUNS).stream()
                 .sorted(Comparator.comparing(RunStatus::began).reversed())

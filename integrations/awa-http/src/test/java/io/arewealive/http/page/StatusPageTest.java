@@ -200,6 +200,16 @@ class StatusPageTest {
         assertFalse(text.contains("Health") || text.contains("Release"), text);
     }
 
+    @Test
+    void summaryNamesTheRaftLeaderAndTheVersionOfTheNodeTable() {
+        ExampleCluster cluster = ExampleClusters.withOutage(3);
+
+        assertContains(visibleText(cluster), "Quorum yes Raft leader db-1 Node table version 17");
+        assertContains(visibleText(cluster), "Leaderships Name Held by");
+        cluster.setQuorum(false);
+        assertContains(visibleText(cluster), "Quorum no Raft leader none");
+    }
+
     private static String html(ExampleCluster cluster, LocalState state) {
         return new StatusPage(cluster.awa().events(), true)
                 .render(cluster.status(), state)
