@@ -1,7 +1,9 @@
 package io.arewealive.http.page;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Building blocks that the sections of the page share. */
@@ -12,7 +14,7 @@ final class Cards {
 
     private Cards() {}
 
-    /** A row of a table. Rows with a worse tone come first. */
+    /** A row of a table. */
     record Row(Tone tone, List<Element> cells) {}
 
     /** Returns a section with a heading. The page script replaces a whole section when its content changes. */
@@ -28,6 +30,11 @@ final class Cards {
         return new Element("td").add(content);
     }
 
+    /** Returns a cell with a time and its distance from now, or with a dash. */
+    static Element time(Optional<Instant> time) {
+        return time.map(Times::withDistance).map(Cards::cell).orElseGet(() -> cell("–"));
+    }
+
     /** Returns the first cell of a row: a name, and a remark in a lighter color. */
     static Element name(String name, String remark) {
         return new Element("th").set("scope", "row").text(name).add(soft(remark));
@@ -37,20 +44,30 @@ final class Cards {
         return new Element("small").text(text);
     }
 
+    /** Returns a table in which rows with a worse tone come first. */
     static Element table(String id, String heading, List<String> columns, List<Row> rows) {
-        List<Element> sorted = rows.stream()
-                .sorted(Comparator.comparing(Row::tone))
-                .map(row -> new Element("tr").addAll(row.cells()))
-                .toList();
-        Element head = new Element("tr");
-        columns.forEach(column -> head.add(new Element("th").set("scope", "col").text(column)));
         long urgent = rows.stream()
                 .filter(row -> row.tone().compareTo(Tone.WARN) <= 0)
                 .count();
-        String more = urgent > VISIBLE_ROWS ? "more" : "more without a problem";
+        return tableInOrder(
+                id,
+                heading,
+                columns,
+                rows.stream().sorted(Comparator.comparing(Row::tone)).toList(),
+                urgent > VISIBLE_ROWS ? "more" : "more without a problem");
+    }
+
+    /**
+     * Returns a table that keeps the order of the rows.
+     *
+     * @param more the text that follows the row count in the label of the collapsed part
+     */
+    static Element tableInOrder(String id, String heading, List<String> columns, List<Row> rows, String more) {
+        Element head = new Element("tr");
+        columns.forEach(column -> head.add(new Element("th").set("scope", "col").text(column)));
         return addFolded(
                 card(id, heading),
-                sorted,
+                rows.stream().map(row -> new Element("tr").addAll(row.cells())).toList(),
                 VISIBLE_ROWS,
                 more,
                 some -> new Element("table").add(head).addAll(some));

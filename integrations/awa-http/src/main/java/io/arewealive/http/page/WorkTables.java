@@ -2,12 +2,11 @@ package io.arewealive.http.page;
 
 import static io.arewealive.http.page.Cards.cell;
 import static io.arewealive.http.page.Cards.name;
+import static io.arewealive.http.page.Cards.time;
 
 import io.arewealive.check.CheckStatus;
-import io.arewealive.failover.JobStatus;
 import io.arewealive.failover.LeadershipStatus;
 import io.arewealive.failover.PackageStatus;
-import io.arewealive.failover.RunStatus;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.metrics.ExclusiveWork;
@@ -16,10 +15,8 @@ import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,11 +35,7 @@ record WorkTables(ClusterStatus status) {
                 .filter(each -> !each.name().startsWith(PackageStatus.LEADERSHIP_PREFIX))
                 .toList();
         add(tables, "Leaderships", List.of("Name", "Held by", "Since", "Standby"), leaderships, WorkTables::leadership);
-        add(tables, "Jobs", List.of("Name", "State", "Last success", "Next run"), status.jobs(), WorkTables::job);
-        List<RunStatus> runs = status.sections().of(Section.RUNS).stream()
-                .sorted(Comparator.comparing(RunStatus::began).reversed())
-                .toList();
-        add(tables, "Last runs", List.of("Job", "Ran on", "Outcome", "Began"), runs, WorkTables::run);
+        tables.addAll(new JobTables(status).render());
         add(
                 tables,
                 "Failover packages",
@@ -88,38 +81,6 @@ record WorkTables(ClusterStatus status) {
                         leader,
                         time(each.since()),
                         cell(each.next().orElse("none"))));
-    }
-
-    private static Row job(JobStatus job) {
-        Tone tone = switch (job.state()) {
-            case WAITING, RUNNING -> Tone.GOOD;
-            case RETRYING, PAUSED, UNREGISTERED -> Tone.IDLE;
-            case FAILED, LOST, OVERDUE, HANGING, UNKNOWN -> Tone.WARN;
-        };
-        return new Row(
-                tone,
-                List.of(
-                        name(job.name(), job.schedule()),
-                        cell(tone.mark(Words.of(job.state()))),
-                        time(job.lastSuccess()),
-                        time(job.next())));
-    }
-
-    private static Row run(RunStatus run) {
-        Tone tone = switch (run.outcome()) {
-            case RUNNING, DONE -> Tone.GOOD;
-            case FAILED, UNKNOWN -> Tone.WARN;
-        };
-        Element outcome = cell(tone.mark(Words.of(run.outcome())));
-        run.durationMillis()
-                .ifPresent(millis -> outcome.add(Cards.soft("after " + Times.length(Duration.ofMillis(millis)))));
-        return new Row(
-                tone,
-                List.of(
-                        name(run.job(), run.attempt() == 1 ? "" : "attempt " + run.attempt()),
-                        cell(run.node()),
-                        outcome,
-                        time(Optional.of(run.began()))));
     }
 
     private Row failoverPackage(PackageStatus each) {
@@ -183,9 +144,5 @@ record WorkTables(ClusterStatus status) {
 
     private static Tone tone(StateCode code, Optional<String> cause) {
         return code == StateCode.RUNNING ? Tone.GOOD : Tone.of(Severity.of(code, cause));
-    }
-
-    private static Element time(Optional<Instant> time) {
-        return time.map(Times::withDistance).map(Cards::cell).orElseGet(() -> cell("–"));
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.event.EventType;
+import io.arewealive.failover.RunStatus;
+import io.arewealive.failover.ScheduleStatus.RunState;
 import io.arewealive.heartbeat.ServiceStatus;
 import io.arewealive.heartbeat.StateCode;
 import io.arewealive.http.ExampleCluster;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,7 +122,7 @@ class StatusPageTest {
                 "Nodes " + (size == 3 ? 2 : size - 2) + " of " + size + " online Voters 2 of 3 online Quorum yes");
         assertContains(text, "Offline since 2026-11-20 11:50:00 UTC : cable");
         assertContains(text, "Last outage 2026-11-19 21:14:05 UTC , for 7 min: process ended");
-        assertContains(text, "nightly-report 0 2 * * * UTC waiting 2026-11-20 02:00:41 UTC 2026-11-21 02:00:00 UTC");
+        assertContains(text, "nightly-report 0 2 * * * UTC waiting done on db-1 2026-11-20 02:00:00 UTC 2026-11-21 02:00:00 UTC");
         assertContains(text, "nightly-report db-1 done after 41");
         assertContains(text, "web 10.0.0.50/32 db-2 running");
     }
@@ -208,6 +211,30 @@ class StatusPageTest {
         assertContains(visibleText(cluster), "Leaderships Name Held by");
         cluster.setQuorum(false);
         assertContains(visibleText(cluster), "Quorum no Raft leader none");
+    }
+
+    @Test
+    void jobShowsNodeOutcomeAndErrorOfItsLastRun() {
+        var cluster = new ExampleCluster(1);
+        cluster.set(Examples.addTo(cluster.status()).sections());
+
+        assertContains(
+                visibleText(cluster), "failed failed on web-1 2026-01-02 12:00:00 UTC no space left last success");
+    }
+
+    @Test
+    void oldFailureDoesNotPrecedeTheLatestRun() {
+        var cluster = new ExampleCluster(1);
+        cluster.set(
+                Section.RUNS,
+                List.of(run(RunState.FAILED, cluster.now()), run(RunState.DONE, cluster.now().plusSeconds(60))));
+
+        assertContains(
+                visibleText(cluster), "report db-1 done 2026-08-20 08:01:00 UTC report db-1 failed 2026-08-20 08:00");
+    }
+
+    private static RunStatus run(RunState outcome, Instant began) {
+        return new RunStatus("report", began, 1, "db-1", outcome, began, OptionalLong.empty(), Optional.empty());
     }
 
     private static String html(ExampleCluster cluster, LocalState state) {
