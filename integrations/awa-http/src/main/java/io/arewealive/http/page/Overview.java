@@ -1,13 +1,16 @@
 package io.arewealive.http.page;
 
 import io.arewealive.event.Event;
+import io.arewealive.internal.EventTimes;
 import io.arewealive.show.Words;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
 import io.arewealive.status.Rollout;
 import io.arewealive.status.Severity;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The sections about the cluster as a whole: header, problems and events. */
 final class Overview {
@@ -73,11 +76,12 @@ final class Overview {
         Tone tone = Tone.of(problem.severity());
         Element item = new Element("li", "problem " + tone.cssClass())
                 .add(tone.mark(problem.severity() == Severity.INFO ? "notice" : Words.of(problem.severity())))
-                .add(Times.addMessage(new Element("b"), problem.subject() + ": " + problem.message()));
+                .add(Times.addMessage(
+                        new Element("b").text(problem.subject() + ": "), problem.message(), times.namedBy(problem)));
         times.since(problem).ifPresent(since -> item.add(Cards.soft("since ").add(Times.withDistance(since))));
         return problem.remedy().isEmpty()
                 ? item
-                : item.add(Times.addMessage(new Element("p").text("What to do: "), problem.remedy()));
+                : item.add(new Element("p").text("What to do: " + problem.remedy()));
     }
 
     static Element events(List<Event> events) {
@@ -88,9 +92,12 @@ final class Overview {
                 message.add(Tone.of(event.severity()).mark(Words.of(event.severity())))
                         .text(" ");
             }
+            List<Instant> times = Stream.of("since", "until")
+                    .flatMap(key -> EventTimes.detail(event, key).stream())
+                    .toList();
             list.add(new Element("li", "event")
                     .add(Times.at(event.time()))
-                    .add(Times.addMessage(message, event.message())));
+                    .add(Times.addMessage(message, event.message(), times)));
         }
         return Cards.card("events", "Recent events").add(list);
     }

@@ -1,6 +1,7 @@
 package io.arewealive.http.page;
 
 import io.arewealive.internal.SubjectKind;
+import io.arewealive.maintenance.MaintenanceWindow;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
@@ -8,6 +9,7 @@ import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,9 +18,15 @@ final class ProblemTimes {
 
     private final Map<String, Instant> bySubject = new HashMap<>();
     private final Optional<Instant> quorumLost;
+    private final List<Instant> maintenanceEnds;
 
     ProblemTimes(ClusterStatus status, Past past) {
         this.quorumLost = past.quorumLost();
+        this.maintenanceEnds = status.nodes().stream()
+                .flatMap(node -> node.maintenance().stream())
+                .map(MaintenanceWindow::until)
+                .distinct()
+                .toList();
         status.nodes().stream()
                 .filter(node -> node.state() != NodeState.ONLINE)
                 .forEach(node -> bySubject.put(node.name(), node.since()));
@@ -49,5 +57,12 @@ final class ProblemTimes {
         return problem.code() == ProblemCode.NO_QUORUM
                 ? quorumLost
                 : Optional.ofNullable(bySubject.get(problem.subject()));
+    }
+
+    /** Returns the times that the message of the problem can name: its start, or the end of a maintenance window. */
+    List<Instant> namedBy(Problem problem) {
+        return problem.code() == ProblemCode.MAINTENANCE
+                ? maintenanceEnds
+                : since(problem).stream().toList();
     }
 }

@@ -1,19 +1,15 @@
 package io.arewealive.http.page;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Collection;
 
 /**
  * Formats times. Times are rendered in UTC; the page script converts them to the reader's time zone and keeps relative
  * times, such as "4 min ago", up to date.
  */
 final class Times {
-
-    private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
 
     private Times() {}
 
@@ -30,20 +26,23 @@ final class Times {
         return at(time).set("class", "far");
     }
 
-    /** Appends a message, and formats the timestamps in it like all other times. */
-    static Element addMessage(Element parent, String message) {
-        Matcher found = INSTANT.matcher(message);
-        int done = 0;
-        while (found.find()) {
-            try {
-                Instant time = Instant.parse(found.group());
-                parent.text(message.substring(done, found.start())).add(at(time));
-                done = found.end();
-            } catch (DateTimeException e) {
-                // The match is not a valid timestamp, so it remains plain text.
+    /**
+     * Appends a message. If AWA has written one of the given times into the message, that time is formatted like all
+     * other times. Text after the first colon is never changed, because it may come from a user.
+     */
+    static Element addMessage(Element parent, String message, Collection<Instant> times) {
+        int quote = message.indexOf(": ");
+        String ownText = quote < 0 ? message : message.substring(0, quote);
+        for (Instant time : times) {
+            String written = " " + time;
+            int start = ownText.indexOf(written);
+            if (start >= 0) {
+                return parent.text(message.substring(0, start + 1))
+                        .add(at(time))
+                        .text(message.substring(start + written.length()));
             }
         }
-        return parent.text(message.substring(done));
+        return parent.text(message);
     }
 
     static String length(Duration length) {

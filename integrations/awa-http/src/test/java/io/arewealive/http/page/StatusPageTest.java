@@ -237,6 +237,25 @@ class StatusPageTest {
         return new RunStatus("report", began, 1, "db-1", outcome, began, OptionalLong.empty(), Optional.empty());
     }
 
+    @Test
+    void formatsItsOwnTimesButNoTimeInTheTextOfAUser() {
+        var cluster = new ExampleCluster(3);
+        String typed = "cannot write backup-" + cluster.now() + ".tar at " + cluster.now();
+        cluster.setState("db-3", NodeState.OFFLINE, "process ended");
+        cluster.add(new Problem(Severity.WARNING, "service shop", "down: " + typed, ""));
+        cluster.record(
+                EventType.SERVICE,
+                Severity.WARNING,
+                "shop is down: " + typed,
+                Map.of("since", cluster.now().toString()));
+
+        String text = visibleText(cluster);
+
+        assertContains(text, "db-3: offline since 2026-08-20 08:00:00 UTC : process ended");
+        assertContains(text, "service shop: down: " + typed);
+        assertContains(text, "shop is down: " + typed);
+    }
+
     private static String html(ExampleCluster cluster, LocalState state) {
         return new StatusPage(cluster.awa().events(), true)
                 .render(cluster.status(), state)

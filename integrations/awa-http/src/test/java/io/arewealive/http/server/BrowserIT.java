@@ -128,6 +128,21 @@ class BrowserIT {
         assertEquals(List.of(), browser.errors());
     }
 
+    @Test
+    void timesDoNotBreakInsideANumberOnAPhone() throws IOException {
+        browser.resize(390, 800);
+        open(ExampleClusters.withOutage(3));
+        browser.awaitText("#summary time", text -> text.contains("ago"));
+
+        assertEquals(List.of(), browser.run("""
+                return [...document.querySelectorAll('time')].filter(time => {
+                  const clock = /[0-9]+(:[0-9]+)+/.exec(time.textContent), range = document.createRange();
+                  range.setStart(time.firstChild, clock.index);
+                  range.setEnd(time.firstChild, clock.index + clock[0].length);
+                  return range.getClientRects().length > 1;
+                }).map(time => time.textContent)"""));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {390, 600, 1030, 1240})
     void longStateKeepsItsDistanceFromTheNextColumn(int width) throws IOException {
