@@ -38,6 +38,14 @@ public record Problem(ProblemCode code, Severity severity, String subject, Strin
                     row.text("message"),
                     row.text("remedy")));
 
+    /**
+     * Returns the subject as people should read it. The subject {@code schedule NAME}, which programs match, reads
+     * {@code job NAME}. All other subjects are unchanged.
+     */
+    public String displaySubject() {
+        return subject.startsWith("schedule ") ? "job " + subject.substring("schedule ".length()) : subject;
+    }
+
     /** Creates a problem with the code {@link ProblemCode#UNKNOWN}. */
     public Problem(Severity severity, String subject, String message, String remedy) {
         this(ProblemCode.UNKNOWN, severity, subject, message, remedy);

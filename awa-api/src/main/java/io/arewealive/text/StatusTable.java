@@ -128,7 +128,7 @@ public final class StatusTable {
 
     private static List<String> lines(Problem problem, boolean colours) {
         String first = ink(problem.severity()).write(problem.severity().word().toUpperCase(Locale.ROOT), colours) + " "
-                + Printable.of(problem.subject() + ": " + problem.message())
+                + Printable.of(problem.displaySubject() + ": " + problem.message())
                 + (problem.code() == ProblemCode.UNKNOWN
                         ? ""
                         : " [" + problem.code().word() + "]");

@@ -485,7 +485,7 @@ class CheckAwaIT {
         assertEquals(
                 List.of(
                         "CRITICAL: service a: is wrong [service-down]; mend it",
-                        "WARNING: schedule b: is wrong [job-failed]; mend it"),
+                        "WARNING: job b: is wrong [job-failed]; mend it"),
                 lines.subList(1, lines.size()));
     }
 

@@ -63,7 +63,7 @@ final class HealthBean {
                 .attribute(worst(
                         "problem",
                         "The most severe warning or critical problem; empty if there is none.",
-                        each -> each.subject() + ": " + each.message()))
+                        each -> each.displaySubject() + ": " + each.message()))
                 .attribute(worst(
                         "problemCode",
                         "The code of the most severe problem, such as no-quorum.",
@@ -110,7 +110,7 @@ final class HealthBean {
         Problem worst = problems.get(0);
         String count = problems.size() == 1 ? "1 problem: " : problems.size() + " problems, the worst: ";
         return SEPARATORS
-                .matcher(nodes + ", " + count + worst.subject() + ": " + worst.message())
+                .matcher(nodes + ", " + count + worst.displaySubject() + ": " + worst.message())
                 .replaceAll(" ");
     }
 
@@ -152,7 +152,7 @@ final class HealthBean {
      */
     private static String sentence(Problem problem) {
         return SEPARATORS
-                .matcher(problem.severity().word() + "  " + problem.subject() + ": " + problem.message() + " ["
+                .matcher(problem.severity().word() + "  " + problem.displaySubject() + ": " + problem.message() + " ["
                         + problem.code().word() + "]" + (problem.remedy().isEmpty() ? "" : "; " + problem.remedy()))
                 .replaceAll(" ");
     }

@@ -84,7 +84,7 @@ public final class StatusView {
     }
 
     private static String line(Problem problem) {
-        return problem.severity().word() + "  " + problem.subject() + ": " + problem.message()
+        return problem.severity().word() + "  " + problem.displaySubject() + ": " + problem.message()
                 + (problem.remedy().isEmpty() ? "" : "; " + problem.remedy());
     }
 

@@ -249,7 +249,7 @@ final class Description {
     private static String mostSevereProblem(View view) {
         return view.status().problems().stream()
                 .findFirst()
-                .map(problem -> problem.subject() + ": " + problem.message())
+                .map(problem -> problem.displaySubject() + ": " + problem.message())
                 .orElse("");
     }
 }

@@ -48,7 +48,7 @@ final class ClusterCheck {
     }
 
     private static Finding of(Problem problem) {
-        String said = problem.subject() + ": " + problem.message();
+        String said = problem.displaySubject() + ": " + problem.message();
         return problem.severity() == Severity.CRITICAL
                 ? Finding.fail(SUBJECT, said, problem.remedy())
                 : Finding.warn(SUBJECT, said, problem.remedy());

@@ -96,7 +96,7 @@ class JobOperationsTest {
         a.fail();
         assertEquals(Severity.WARNING, problem().severity());
         assertEquals(
-                "the run of 1970-01-01T02:00:00Z failed on a: disk full",
+                "the last run failed on a: disk full",
                 problem().message());
         assertThrows(RejectedException.class, () -> cluster.operate(JobOperation.FORGET));
         a.restart();

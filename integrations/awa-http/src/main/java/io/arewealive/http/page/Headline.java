@@ -25,7 +25,7 @@ record Headline(Tone tone, String text, Optional<Instant> since) {
     private static final int MAX_LENGTH = 90;
 
     /** The problems whose first clause would omit the cause, or some of the affected nodes. */
-    private static final Set<ProblemCode> SHOWN_WHOLE = Set.of(ProblemCode.HEALTH_CHECK_FAILED);
+    private static final Set<ProblemCode> SHOWN_WHOLE = Set.of(ProblemCode.HEALTH_CHECK_FAILED, ProblemCode.JOB_FAILED);
 
     static Headline of(ClusterStatus status, LocalState.Phase phase, Past past, ProblemTimes times) {
         Tone tone = switch (Health.of(status)) {
@@ -100,7 +100,7 @@ record Headline(Tone tone, String text, Optional<Instant> since) {
     private static String describe(Problem problem) {
         String message =
                 SHOWN_WHOLE.contains(problem.code()) ? problem.message() : END_OF_CLAUSE.split(problem.message(), 2)[0];
-        String text = problem.subject() + ": " + message;
+        String text = problem.displaySubject() + ": " + message;
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
     }
 }

@@ -77,7 +77,7 @@ final class Overview {
         Element item = new Element("li", "problem " + tone.cssClass())
                 .add(tone.mark(problem.severity() == Severity.INFO ? "notice" : Words.of(problem.severity())))
                 .add(Times.addMessage(
-                        new Element("b").text(problem.subject() + ": "), problem.message(), times.namedBy(problem)));
+                        new Element("b").text(problem.displaySubject() + ": "), problem.message(), times.namedBy(problem)));
         times.since(problem).ifPresent(since -> item.add(Cards.soft("since ").add(Times.withDistance(since))));
         return problem.remedy().isEmpty()
                 ? item

@@ -16,6 +16,7 @@ import io.arewealive.status.LocalState;
 import io.arewealive.status.LocalState.Phase;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
@@ -254,6 +255,20 @@ class StatusPageTest {
         assertContains(text, "db-3: offline since 2026-08-20 08:00:00 UTC : process ended");
         assertContains(text, "service shop: down: " + typed);
         assertContains(text, "shop is down: " + typed);
+    }
+
+    @Test
+    void headlineOfAFailingJobNamesTheJobAndTheCause() {
+        var cluster = new ExampleCluster(3);
+        cluster.add(new Problem(
+                ProblemCode.JOB_FAILED,
+                Severity.WARNING,
+                "schedule report",
+                "the last run failed on db-2: disk full",
+                ""));
+
+        assertEquals("▲ orders: job report: the last run failed on db-2: disk full", title(cluster, RUNNING));
+        assertFalse(visibleText(cluster).contains("schedule"));
     }
 
     private static String html(ExampleCluster cluster, LocalState state) {

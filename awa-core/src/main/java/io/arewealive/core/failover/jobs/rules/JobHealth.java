@@ -58,7 +58,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
                         .findFirst()
                         .map(last -> new Failure(
                                 last.outcome() == RunState.UNKNOWN,
-                                ScheduledRun.describeFailure(last.outcome(), last.due(), last.node(), last.message())))
+                                ScheduledRun.describeFailure(last.outcome(), last.node(), last.message())))
                         .orElseGet(() -> new Failure(false, "its last run did not succeed")));
     }
 
@@ -73,7 +73,7 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         }
         if (state == JobState.RUNNING) {
             Optional<String> hang = run.filter(each -> hangs(entry, each, now))
-                    .map(each -> "the run of " + each.due() + " has not finished: " + each.name() + " started it at "
+                    .map(each -> "the current run has not finished: " + each.name() + " started it at "
                             + each.began().truncatedTo(ChronoUnit.SECONDS));
             boolean dependsOnEnd = entry.times().filter(DueTimes::isFixedDelay).isPresent();
             return status(
@@ -87,13 +87,16 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         if (missed.isPresent() && entry.job().isPresent() && !queues.advances(entry)) {
             String cause = causeOfDelay();
             return status(
-                    JobState.OVERDUE, next, missed.map(time -> "the run of " + time + " has not started" + cause));
+                    JobState.OVERDUE,
+                    next,
+                    missed.map(time -> "a run has not started" + cause + " (due at " + time + ")"));
         }
         if (entry.jobOrDefault().isPaused()) {
             return status(JobState.PAUSED, next, problem);
         }
         Optional<String> skipped = skippedDue()
-                .map(due -> "the run of " + due + " is skipped: an instance whose data is missing may have started it");
+                .map(due -> "a run is skipped: an instance whose data is missing may have started it (due at " + due
+                        + ")");
         return status(skipped.isPresent() ? JobState.LOST : state, next, skipped.or(() -> problem));
     }
 

@@ -170,13 +170,13 @@ public record ScheduledRun(
         String repetition = attempt.repeatAt().isPresent() ? "; attempt " + (attempt.number() + 1) + " follows" : "";
         return state == RunState.RUNNING || jobState() == JobState.WAITING
                 ? Optional.empty()
-                : Optional.of(describeFailure(state, due, name, message) + repetition);
+                : Optional.of(describeFailure(state, name, message) + repetition);
     }
 
-    static String describeFailure(RunState outcome, Instant due, String node, Optional<String> message) {
+    static String describeFailure(RunState outcome, String node, Optional<String> message) {
         return outcome == RunState.UNKNOWN
-                ? "the outcome of the run of " + due + " is unknown: " + node + " was lost before it reported one"
-                : "the run of " + due + " failed on " + node + ": " + message.orElse("no reason given");
+                ? "the outcome of the last run is unknown: " + node + " was lost before it reported one"
+                : "the last run failed on " + node + ": " + message.orElse("no reason given");
     }
 
     /** Returns the state of the job, as far as this run determines it. */
