@@ -147,6 +147,17 @@ class JobOperationsTest {
     }
 
     @Test
+    void waitingJobIsUnknownAsSoonAsTheQuorumIsLost() {
+        assertEquals(JobState.WAITING, cluster.job().state());
+
+        b.isConnected = false;
+        assertEquals(JobState.UNKNOWN, cluster.job().state());
+
+        b.isConnected = true;
+        assertEquals(JobState.WAITING, cluster.job().state());
+    }
+
+    @Test
     void nodeWithoutTheJobReportsOverdueRunOnceAndOnlyWithQuorum() {
         a.state = NodeState.OFFLINE;
         b.isConnected = false;

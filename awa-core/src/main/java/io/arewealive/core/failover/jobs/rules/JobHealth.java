@@ -97,7 +97,11 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
         Optional<String> skipped = skippedDue()
                 .map(due -> "a run is skipped: an instance whose data is missing may have started it (due at " + due
                         + ")");
-        return status(skipped.isPresent() ? JobState.LOST : state, next, skipped.or(() -> problem));
+        if (skipped.isPresent()) {
+            return status(JobState.LOST, next, skipped);
+        }
+        // Without a quorum, this node can neither start the next run nor learn of a run on another node.
+        return status(state == JobState.WAITING && !snapshot.quorum() ? JobState.UNKNOWN : state, next, problem);
     }
 
     private JobStatus status(JobState state, Optional<Instant> next, Optional<String> problem) {
