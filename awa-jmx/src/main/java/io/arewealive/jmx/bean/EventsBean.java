@@ -20,6 +20,7 @@ final class EventsBean {
 
     private static final int DEFAULT_EVENTS = 100;
     private static final int MAX_EVENTS = 10_000;
+    private static final int RECENT_EVENTS = 20;
 
     private EventsBean() {}
 
@@ -34,6 +35,12 @@ final class EventsBean {
                         EventStream.LOCAL,
                         "Number of the newest event that this node observed" + " itself."))
                 .attribute(last("lastCluster", EventStream.CLUSTER, "Number of the newest event of the cluster."))
+                .attribute(Field.rows(
+                        "recentClusterEvents",
+                        "The newest " + RECENT_EVENTS + " events of the cluster, in ascending order, for users who may"
+                                + " not call operations.",
+                        Shapes.EVENT,
+                        EventsBean::recent))
                 .operation(since(
                         List.of(), arguments -> events.since(stream(arguments), number(arguments), limit(arguments))))
                 .operation(since(
@@ -45,6 +52,11 @@ final class EventsBean {
                                 LongPollWaiters.read(arguments))));
         EventTypes.describe(bean);
         return bean.buildEmitter();
+    }
+
+    private static List<Event> recent(Events events) {
+        long last = events.last(EventStream.CLUSTER);
+        return events.since(EventStream.CLUSTER, Math.max(0, last - RECENT_EVENTS), RECENT_EVENTS);
     }
 
     private static Field<Events> last(String name, EventStream stream, String description) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import javax.management.AttributeNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -75,12 +76,8 @@ final class ClusterReader {
     /** Returns the recent cluster events, newest first. Unreadable events do not hide the status. */
     private List<String> events(NodeName node) throws IOException {
         try {
-            ObjectName bean = node.eventsBean();
-            long last = (Long) beans.getAttribute(bean, "LastCluster");
-            Object[] arguments = {"cluster", Math.max(0, last - MAX_EVENTS), MAX_EVENTS};
-            String[] signature = {String.class.getName(), Long.class.getName(), Integer.class.getName()};
             List<String> lines = new ArrayList<>();
-            for (CompositeData event : (CompositeData[]) beans.invoke(bean, "since", arguments, signature)) {
+            for (CompositeData event : recentEvents(node.eventsBean())) {
                 lines.add(StatusText.event(new Items(event)));
             }
             Collections.reverse(lines);
@@ -89,6 +86,17 @@ final class ClusterReader {
             return List.of("The events cannot be read, because this JMX user may not call operations.");
         } catch (JMException | RuntimeException e) {
             return List.of("The events cannot be read: " + e);
+        }
+    }
+
+    private CompositeData[] recentEvents(ObjectName bean) throws IOException, JMException {
+        try {
+            return (CompositeData[]) beans.getAttribute(bean, "RecentClusterEvents");
+        } catch (AttributeNotFoundException e) { // the node runs an older version of AWA
+            long last = (Long) beans.getAttribute(bean, "LastCluster");
+            Object[] arguments = {"cluster", Math.max(0, last - MAX_EVENTS), MAX_EVENTS};
+            String[] signature = {String.class.getName(), Long.class.getName(), Integer.class.getName()};
+            return (CompositeData[]) beans.invoke(bean, "since", arguments, signature);
         }
     }
 }

@@ -119,8 +119,9 @@ class ClusterReaderTest {
 
     /** The JDK's JMX port allows a read-only user no operations at all. */
     @Test
-    void explainsThatEventsNeedPermissionToCallOperations() {
-        jvm.start(Statuses.cluster(List.of(ONLINE)));
+    void showsEventsToAUserWhoMayNotCallOperations() {
+        jvm.start(Statuses.cluster(List.of(ONLINE)))
+                .emit(EventStream.CLUSTER, EventType.NODE_STATUS, "db-2", "db-2 is offline");
         var readOnly = (MBeanServerConnection) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {MBeanServerConnection.class},
@@ -134,7 +135,7 @@ class ClusterReaderTest {
         Reading reading = new ClusterReader(readOnly).read(null);
 
         assertEquals(Verdict.OK, reading.headline().verdict());
-        assertTrue(reading.view().events().get(0).contains("may not call operations"), reading::toString);
+        assertTrue(reading.view().events().get(0).endsWith("db-2 is offline"), reading::toString);
     }
 
     @Test
