@@ -62,9 +62,9 @@ final class Banner {
 
     private static Color color(Verdict shown) {
         return switch (shown) {
-            case OK -> new Color(0x1B7F3B);
-            case WARNING -> new Color(0xA86400);
-            case CRITICAL -> new Color(0xC62828);
+            case OK -> Tone.GOOD.color();
+            case WARNING -> Tone.WARN.color();
+            case CRITICAL -> Tone.BAD.color();
             case STALE, UNREACHABLE, NO_NODE, UNKNOWN -> new Color(0x54585E);
         };
     }

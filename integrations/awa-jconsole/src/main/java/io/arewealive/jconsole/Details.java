@@ -17,12 +17,12 @@ import javax.swing.Scrollable;
 /** The scrolling part of the tab: problems, nodes, leaderships, jobs and events. */
 final class Details {
 
-    private final JTextArea problems = PlainText.paragraph();
+    private final ProblemList problems = new ProblemList();
     private final TextTable nodes = new TextTable();
     private final TextTable leaderships = new TextTable();
     private final TextTable jobs = new TextTable();
     private final JTextArea events = PlainText.paragraph();
-    private final Section problemSection = new Section(problems);
+    private final Section problemSection = new Section(problems.component());
     private final Section nodeSection = new Section(nodes.component());
     private final Section leadershipSection = new Section(leaderships.component());
     private final Section jobSection = new Section(jobs.component());
@@ -52,13 +52,12 @@ final class Details {
     void show(ClusterView view, boolean isCurrent) {
         Color color = isCurrent ? new JLabel().getForeground() : Color.GRAY;
         String suffix = isCurrent ? "" : " (last known)";
-        problems.setForeground(color);
         events.setForeground(color);
-        PlainText.update(problems, String.join("\n", view.problems()));
+        problems.show(view.problems(), color, isCurrent);
         PlainText.update(events, String.join("\n", view.events()));
-        nodes.show(view.nodes(), color);
-        leaderships.show(view.leaderships(), color);
-        jobs.show(view.jobs(), color);
+        nodes.show(view.nodes(), color, isCurrent);
+        leaderships.show(view.leaderships(), color, isCurrent);
+        jobs.show(view.jobs(), color, isCurrent);
         problemSection.show("Problems" + suffix, view.problems());
         nodeSection.show(view.nodes().title() + suffix, view.nodes().rows());
         leadershipSection.show(

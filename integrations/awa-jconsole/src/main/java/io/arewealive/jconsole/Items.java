@@ -31,6 +31,15 @@ final class Items {
         return get(name, String.class);
     }
 
+    /** Returns whether the node provides a value. Older versions of AWA provide fewer values. */
+    boolean has(String name) {
+        return values.containsKey(name);
+    }
+
+    String textOr(String name, String ifMissing) {
+        return has(name) ? text(name) : ifMissing;
+    }
+
     /** Returns the elements of a string array as one comma-separated string. */
     String texts(String name) {
         return String.join(", ", get(name, String[].class));

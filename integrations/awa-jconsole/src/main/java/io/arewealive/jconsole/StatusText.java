@@ -1,13 +1,15 @@
 package io.arewealive.jconsole;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Converts the values of the MBeans to the text of the tab. */
 final class StatusText {
 
-    /** The attributes of the {@code Cluster} MBean that this class and {@link HealthRules} use. */
+    /** The attributes of the {@code Cluster} MBean that this class, {@link NodeRows} and {@link HealthRules} use. */
     static final List<String> ATTRIBUTES = List.of(
             "Name",
             "TakenAt",
@@ -21,7 +23,10 @@ final class StatusText {
             "Nodes",
             "Problems",
             "Leaderships",
-            "Jobs");
+            "Jobs",
+            "Schedules",
+            "HealthChecks",
+            "Rollout");
 
     private static final int MAX_PROBLEMS = 200;
 
@@ -29,7 +34,9 @@ final class StatusText {
 
     static Headline headline(Items status) {
         List<String> facts = new ArrayList<>();
-        facts.add(status.number("NodesOnline") + " of " + status.number("NodesTotal") + " nodes online");
+        String rollout = status.textOr("Rollout", "");
+        facts.add(status.number("NodesOnline") + " of " + status.number("NodesTotal") + " nodes online"
+                + (rollout.isEmpty() ? "" : " (" + rollout + ")"));
         long inMaintenance = status.rows("Nodes").stream()
                 .filter(HealthRules::isInMaintenance)
                 .count();
@@ -54,24 +61,24 @@ final class StatusText {
     }
 
     static ClusterView view(Items status, List<String> events) {
+        Map<String, String> lastRuns = new HashMap<>();
+        status.rows("Schedules").forEach(run -> lastRuns.put(run.text("name"), lastRun(run)));
         return new ClusterView(
                 status.text("TakenAt"),
                 problems(status.rows("Problems")),
-                Table.of(
-                        "Node table, version " + status.number("TableVersion"),
-                        List.of("Name", "Status", "Role", "Host", "Port", "Version", "Since", "Note"),
-                        status.rows("Nodes"),
-                        StatusText::node),
+                new NodeRows(status).table(),
                 Table.of(
                         "Leaderships",
-                        List.of("Name", "Leader", "Since", "Candidates", "Problem"),
+                        List.of("Name", "Held by", "Since", "Candidates", "Problem"),
                         status.rows("Leaderships"),
-                        StatusText::leadership),
+                        StatusText::leadership,
+                        leadership -> leadership.text("leader").isEmpty() ? Tone.WARN : Tone.GOOD),
                 Table.of(
                         "Jobs",
-                        List.of("Name", "State", "Schedule", "Last success", "Next run", "Problem"),
+                        List.of("Name", "State", "Schedule", "Last run", "Last success", "Next run", "Problem"),
                         status.rows("Jobs"),
-                        StatusText::job),
+                        job -> job(job, lastRuns.getOrDefault(job.text("name"), "")),
+                        StatusText::jobTone),
                 List.copyOf(events));
     }
 
@@ -79,41 +86,25 @@ final class StatusText {
         return event.time("time") + "  " + event.text("severity") + "  " + event.text("message");
     }
 
-    private static List<String> problems(List<Items> problems) {
-        List<String> lines = new ArrayList<>();
-        problems.stream().limit(MAX_PROBLEMS).map(StatusText::problem).forEach(lines::add);
+    private static List<ProblemList.Entry> problems(List<Items> problems) {
+        List<ProblemList.Entry> entries = new ArrayList<>();
+        problems.stream().limit(MAX_PROBLEMS).map(StatusText::problem).forEach(entries::add);
         if (problems.size() > MAX_PROBLEMS) {
-            lines.add((problems.size() - MAX_PROBLEMS) + " more problems are in the MBean Cluster.");
+            entries.add(new ProblemList.Entry(
+                    Tone.IDLE, (problems.size() - MAX_PROBLEMS) + " more problems are in the MBean Cluster."));
         }
-        return List.copyOf(lines);
+        return List.copyOf(entries);
     }
 
-    private static String problem(Items problem) {
+    private static ProblemList.Entry problem(Items problem) {
+        Tone tone = Tone.ofSeverity(problem.text("severity"));
+        String subject = problem.text("subject").replaceFirst("^schedule ", "job ");
         String remedy = problem.text("remedy");
-        return problem.text("severity").toUpperCase(Locale.ROOT) + "  " + problem.text("subject") + ": "
-                + problem.text("message") + " [" + problem.text("code") + "]"
-                + (remedy.isEmpty() ? "" : "\n    Remedy: " + remedy);
-    }
-
-    private static List<String> node(Items node) {
-        long version = node.number("version");
-        return List.of(
-                node.text("name"),
-                node.text("status"),
-                node.text("role"),
-                node.text("host"),
-                Long.toString(node.number("port")),
-                version < 0 ? "unknown" : Long.toString(version),
-                node.time("since"),
-                note(node));
-    }
-
-    private static String note(Items node) {
-        String reason = node.text("reason");
-        if (!HealthRules.isInMaintenance(node)) {
-            return reason;
-        }
-        return "maintenance until " + node.time("maintenanceUntil") + (reason.isEmpty() ? "" : "; " + reason);
+        return new ProblemList.Entry(
+                tone,
+                tone.mark(problem.text("severity").toUpperCase(Locale.ROOT)) + "  " + subject + ": "
+                        + problem.text("message") + " [" + problem.text("code") + "]"
+                        + (remedy.isEmpty() ? "" : "\n    Remedy: " + remedy));
     }
 
     private static List<String> leadership(Items leadership) {
@@ -128,11 +119,24 @@ final class StatusText {
                 problem);
     }
 
-    private static List<String> job(Items job) {
+    private static String lastRun(Items run) {
+        return run.text("outcome") + " on " + run.text("node") + ", " + run.time("began");
+    }
+
+    private static Tone jobTone(Items job) {
+        return switch (job.text("state")) {
+            case "waiting", "running" -> Tone.GOOD;
+            case "retrying", "paused", "unregistered" -> Tone.IDLE;
+            default -> Tone.WARN;
+        };
+    }
+
+    private static List<String> job(Items job, String lastRun) {
         return List.of(
                 job.text("name"),
-                job.text("state"),
+                jobTone(job).mark(job.text("state")),
                 job.text("schedule"),
+                lastRun,
                 job.time("lastSuccess"),
                 job.time("next"),
                 job.text("problem"));

@@ -2,6 +2,7 @@ package io.arewealive.jconsole;
 
 import java.awt.BorderLayout;
 import java.awt.Color;
+import java.awt.Component;
 import java.awt.FontMetrics;
 import java.io.Serial;
 import java.util.List;
@@ -19,13 +20,14 @@ final class TextTable {
     private static final int MAX_PREFERRED_WIDTH = 400;
 
     private final DefaultTableModel model = new DefaultTableModel();
+    private final CellRenderer renderer = PlainText.withoutHtml(new CellRenderer());
     private final JTable table = new JTable(model);
     private final JPanel panel = new JPanel(new BorderLayout());
     private List<List<String>> rows = List.of();
 
     TextTable() {
         table.setDefaultEditor(Object.class, null);
-        table.setDefaultRenderer(Object.class, PlainText.withoutHtml(new CellRenderer()));
+        table.setDefaultRenderer(Object.class, renderer);
         table.setRowHeight(table.getFontMetrics(table.getFont()).getHeight() + 4);
         table.setGridColor(Color.LIGHT_GRAY);
         table.getTableHeader().setReorderingAllowed(false);
@@ -37,8 +39,11 @@ final class TextTable {
         return panel;
     }
 
-    void show(Table content, Color foreground) {
+    /** Shows a table. Rows that need attention are colored only if the table is current. */
+    void show(Table content, Color foreground, boolean isCurrent) {
         table.setForeground(foreground);
+        renderer.tones = isCurrent ? content.tones() : List.of();
+        table.repaint();
         if (content.rows().equals(rows)) {
             return;
         }
@@ -61,6 +66,16 @@ final class TextTable {
 
         @Serial
         private static final long serialVersionUID = 1;
+
+        private transient List<Tone> tones = List.of();
+
+        @Override
+        public Component getTableCellRendererComponent(
+                JTable owner, @Nullable Object value, boolean isSelected, boolean hasFocus, int row, int column) {
+            boolean isAlarming = row >= 0 && row < tones.size() && tones.get(row).isAlarming();
+            setForeground(isAlarming ? tones.get(row).color() : owner.getForeground());
+            return super.getTableCellRendererComponent(owner, value, isSelected, hasFocus, row, column);
+        }
 
         @Override
         protected void setValue(@Nullable Object value) {

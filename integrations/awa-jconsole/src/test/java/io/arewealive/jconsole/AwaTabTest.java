@@ -2,6 +2,7 @@ package io.arewealive.jconsole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,8 +12,10 @@ import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Statuses;
+import java.awt.Color;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.management.ObjectName;
 import javax.swing.JComboBox;
 import javax.swing.JComponent;
@@ -90,6 +93,32 @@ class AwaTabTest {
                         && area.getText().endsWith(remedy)));
 
         assertTrue(isShown);
+    }
+
+    @Test
+    void colorsAnOfflineRowAndACriticalProblemButNoNotice() throws Exception {
+        jvm.start(Statuses.cluster(
+                List.of(Statuses.node("db-1", NodeState.OFFLINE, ""), Statuses.node("db-2", NodeState.ONLINE, "")),
+                new Problem(ProblemCode.NODE_OFFLINE, Severity.CRITICAL, "db-1", "offline", ""),
+                new Problem(ProblemCode.JOB_PAUSED, Severity.INFO, "schedule report", "it is paused", "")));
+        JPanel tab = render(WAITING.after(jvm.read(), 0), 0);
+
+        List<Color> rowColors = Screen.onEventThread(() -> {
+            JTable nodes = Screen.find(tab, JTable.class).get(0);
+            return Stream.of(0, 1)
+                    .map(row -> nodes.prepareRenderer(nodes.getCellRenderer(row, 0), row, 0)
+                            .getForeground())
+                    .toList();
+        });
+        List<String> highlighted = Screen.onEventThread(() -> Screen.find(tab, JTextArea.class).stream()
+                .flatMap(area -> Stream.of(area.getHighlighter().getHighlights())
+                        .map(each -> area.getText().substring(each.getStartOffset(), each.getEndOffset())))
+                .toList());
+
+        assertEquals(Tone.BAD.color(), rowColors.get(0));
+        assertNotEquals(Tone.BAD.color(), rowColors.get(1));
+        assertEquals(List.of("✕ CRITICAL  db-1: offline [node-offline]"), highlighted);
+        assertTrue(Screen.text(tab).contains("– INFO  job report: it is paused"));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.health.HealthState;
 import io.arewealive.jmx.bean.Beans;
 import io.arewealive.node.Lifetime;
 import io.arewealive.status.ClusterStatus;
@@ -14,6 +15,7 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Section;
 import io.arewealive.status.Severity;
 import io.arewealive.testkit.Examples;
 import io.arewealive.testkit.Statuses;
@@ -50,14 +52,39 @@ class ClusterReaderTest {
                 new Headline(Verdict.CRITICAL, "Cluster orders: 1 of 2 nodes online, Raft leader db-1, 1 problem"),
                 reading.headline());
         ClusterView view = reading.view();
-        assertEquals(List.of("CRITICAL  db-2: process ended [node-offline]\n    Remedy: start it"), view.problems());
+        assertEquals(
+                List.of(new ProblemList.Entry(
+                        Tone.BAD, "✕ CRITICAL  db-2: process ended [node-offline]\n    Remedy: start it")),
+                view.problems());
         assertEquals("Node table, version 17", view.nodes().title());
         assertEquals(
-                "db-2|offline|voter|db-2.example.com|7800|17|2026-11-20T11:58:30Z|process ended",
+                "db-2|✕ offline|voter|db-2.example.com|7800|17|2026-11-20T11:58:30Z|process ended",
                 String.join("|", view.nodes().rows().get(1)));
         assertEquals(
                 List.of("master", "web-1"), view.leaderships().rows().get(0).subList(0, 2));
-        assertEquals(List.of("nightly", "failed"), view.jobs().rows().get(0).subList(0, 2));
+        assertEquals(
+                List.of("nightly", "▲ failed", "0 2 * * *", "failed on web-1, 2026-01-02T12:00:00Z"),
+                view.jobs().rows().get(0).subList(0, 4));
+    }
+
+    @Test
+    void showsHealthAndReleaseOfEachNode() {
+        List<NodeStatus> nodes = List.of(
+                Statuses.withHealth(ONLINE, HealthState.DOWN, "1.4.2", "queue"),
+                Statuses.withHealth(Statuses.node("db-2", NodeState.ONLINE, ""), HealthState.UP, "1.4.1"),
+                Statuses.node("db-3", NodeState.ONLINE, ""));
+        jvm.start(Statuses.cluster(nodes)
+                .with(Section.HEALTH_CHECKS, List.of(Examples.queueDown("db-1", Severity.WARNING, "refused"))));
+
+        Reading reading = jvm.read();
+
+        Table table = reading.view().nodes();
+        assertEquals(List.of("Health", "Release"), table.columns().subList(2, 4));
+        assertEquals(
+                List.of(List.of("▲ down: queue", "1.4.2"), List.of("✓ up", "1.4.1"), List.of("– unknown", "")),
+                table.rows().stream().map(row -> row.subList(2, 4)).toList());
+        assertEquals(List.of(Tone.WARN, Tone.GOOD, Tone.GOOD), table.tones());
+        assertTrue(reading.headline().text().contains("online (1 on 1.4.2, 1 on 1.4.1),"), reading::toString);
     }
 
     @Test
