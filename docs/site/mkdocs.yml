@@ -73,6 +73,7 @@ nav:
           - hooks.md
       - Monitor:
           - monitoring.md
+          - monitoring-server.md
           - nagios.md
           - zabbix.md
           - receivers.md

@@ -27,7 +27,8 @@ class AnonymousStatusTest {
                                 Examples.queueDown("db-1", Severity.WARNING, text),
                                 Examples.queueDown("db-2", Severity.INFO, "customer 4711"))));
 
-        assertEquals("down on db-1: java.io.IOException", shown.problems().get(0).message());
+        assertEquals(
+                "down on db-1: java.io.IOException", shown.problems().get(0).message());
         assertEquals(
                 List.of("java.io.IOException", "details require a login"),
                 shown.sections().of(Section.HEALTH_CHECKS).stream()
@@ -37,8 +38,10 @@ class AnonymousStatusTest {
 
     @Test
     void hidesTagValuesButNotHealthAndRelease() {
-        NodeInfo shown =
-                AnonymousStatus.of(Statuses.cluster(List.of(SICK))).nodes().get(0).info();
+        NodeInfo shown = AnonymousStatus.of(Statuses.cluster(List.of(SICK)))
+                .nodes()
+                .get(0)
+                .info();
 
         assertEquals(Map.of("http", "details require a login"), shown.tags());
         assertEquals(List.of("queue"), shown.failingChecks());

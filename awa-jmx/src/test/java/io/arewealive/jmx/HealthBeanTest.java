@@ -40,9 +40,8 @@ class HealthBeanTest {
             assertEquals(
                     "job-failed\twarning\tschedule report\tno rows found\tsee the log",
                     read("Report").toString().lines().findFirst().orElseThrow());
-            assertEquals(
-                    List.of("warning  job report: no rows found [job-failed]; see the log"),
-                    List.of((String[]) read("ProblemLines")));
+            assertEquals(List.of("warning  job report: no rows found [job-failed]; see the log"), List.of((String[])
+                    read("ProblemLines")));
             assertEquals("WARNING", read("HealthStatus"));
             assertEquals("1 of 1 nodes online, 1 problem: job report: no rows found", read("HealthSummary"));
             for (var attribute : server.getMBeanInfo(name()).getAttributes()) {

@@ -56,11 +56,11 @@ final class RegisteredCheck implements HealthReporter {
         if (checks.call(name, this::call, result -> finish(own, result))) {
             cancelTimer = checks.after(options.timeout(), () -> finish(own, timedOut()));
         } else if (own == 1) {
-// A removed check with this name is still being called, which need not mean that it hangs.
-cancelTimer = checks.after(options.timeout(), this::start);
-} else {
-finish(own, timedOut());
-}
+            // A removed check with this name is still being called, which need not mean that it hangs.
+            cancelTimer = checks.after(options.timeout(), this::start);
+        } else {
+            finish(own, timedOut());
+        }
     }
 
     private HealthResult timedOut() {

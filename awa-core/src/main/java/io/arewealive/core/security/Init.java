@@ -80,46 +80,50 @@ public final class Init {
      *
      * @see #join(InitRequest, JoinClient, List, Map)
      */
-public static List<String> joinApplication(InitRequest request, PortableKeys keys, List<String> settings, Map<String, String> overrides) {
-var init = new Init(request, settings);
-init.makeDirectory();
-try {
-return init.joinApplication(keys, overrides);
-} finally {
-init.giveToOwner();
-}
-}
+    public static List<String> joinApplication(
+            InitRequest request, PortableKeys keys, List<String> settings, Map<String, String> overrides) {
+        var init = new Init(request, settings);
+        init.makeDirectory();
+        try {
+            return init.joinApplication(keys, overrides);
+        } finally {
+            init.giveToOwner();
+        }
+    }
 
-private List<String> joinApplication(PortableKeys keys, Map<String, String> overrides) {
-List<String> report = new ArrayList<>();
-if (cluster.exists()) {
-requireSameCluster(cluster.password().equals(keys.password()));
-report.addAll(keep());
-} else {
-String name = request.cluster().orElseThrow();
-cluster.write(NewCluster.files(name, keys.bytes(), keys.password(), new SecureRandom()));
-report.add("read the keys of cluster " + name + " from the database, valid until " + until());
-}
-report.addAll(node.writeForJoin(request, overrides));
-return report;
-}
+    private List<String> joinApplication(PortableKeys keys, Map<String, String> overrides) {
+        List<String> report = new ArrayList<>();
+        if (cluster.exists()) {
+            requireSameCluster(cluster.password().equals(keys.password()));
+            report.addAll(keep());
+        } else {
+            String name = request.cluster().orElseThrow();
+            cluster.write(NewCluster.files(name, keys.bytes(), keys.password(), new SecureRandom()));
+            report.add("read the keys of cluster " + name + " from the database, valid until " + until());
+        }
+        report.addAll(node.writeForJoin(request, overrides));
+        return report;
+    }
 
-private void requireSameCluster(boolean isSame) {
-if (!isSame) {
-throw new InitException(Reason.REFUSED, directory.toAbsolutePath() + " contains the files of another cluster, " + cluster.clusterName()
-+ "; to move this server, stop it, move cluster.* out of the directory and empty its data directory");
-}
-}
+    private void requireSameCluster(boolean isSame) {
+        if (!isSame) {
+            throw new InitException(
+                    Reason.REFUSED,
+                    directory.toAbsolutePath() + " contains the files of another cluster, " + cluster.clusterName()
+                            + "; to move this server, stop it, move cluster.* out of the directory and empty its data directory");
+        }
+    }
 
-private List<String> join(JoinClient client, Map<String, String> overrides) {
+    private List<String> join(JoinClient client, Map<String, String> overrides) {
         Map<String, byte[]> files = client.fetch();
         if (!files.keySet().containsAll(ClusterFiles.ALL)) {
             throw new InitException(
                     Reason.INCOMPLETE,
                     client.address() + " lacks some of the cluster's files; create a join token on another server");
         }
-        requireSameCluster(!cluster.exists() || Arrays.equals(cluster.bytes(ClusterFiles.PASSWORD), files.get(ClusterFiles.PASSWORD)));
-cluster.write(files);
+        requireSameCluster(!cluster.exists()
+                || Arrays.equals(cluster.bytes(ClusterFiles.PASSWORD), files.get(ClusterFiles.PASSWORD)));
+        cluster.write(files);
         List<String> report = new ArrayList<>();
         report.add("fetched the files of cluster " + cluster.clusterName() + " from " + client.address()
                 + ", keys valid until " + until());

@@ -36,15 +36,21 @@ final class NewCluster {
     Map<String, byte[]> files(Path directory, String name) {
         String password = password(random);
         return files(name, maker.make(directory, name, password).bytes(), password, random);
-}
+    }
 
-/** Returns the files of a cluster whose keys already exist. The SNMP passwords are new. */
-static Map<String, byte[]> files(String name, byte[] keys, String password, SecureRandom random) {
-return Map.of(
-                ClusterFiles.PASSWORD, line(password),
-                ClusterFiles.KEYS, keys, ClusterFiles.SNMP_AUTH, line(password(random)),
-                ClusterFiles.SNMP_PRIV, line(password(random)),
-                ClusterFiles.SETTINGS, settings(name));
+    /** Returns the files of a cluster whose keys already exist. The SNMP passwords are new. */
+    static Map<String, byte[]> files(String name, byte[] keys, String password, SecureRandom random) {
+        return Map.of(
+                ClusterFiles.PASSWORD,
+                line(password),
+                ClusterFiles.KEYS,
+                keys,
+                ClusterFiles.SNMP_AUTH,
+                line(password(random)),
+                ClusterFiles.SNMP_PRIV,
+                line(password(random)),
+                ClusterFiles.SETTINGS,
+                settings(name));
     }
 
     private static byte[] settings(String name) {

@@ -35,11 +35,11 @@ public record PortableKeys(String password, String keystore) {
     /** Writes the keystore to a file that only this user can read. */
     public void writeTo(Path file) throws IOException {
         PrivateFile.write(file, bytes(), PrivateFile.OWNER);
-}
+    }
 
-byte[] bytes() {
-return Base64.getDecoder().decode(keystore);
-}
+    byte[] bytes() {
+        return Base64.getDecoder().decode(keystore);
+    }
 
     @Override
     public String toString() {

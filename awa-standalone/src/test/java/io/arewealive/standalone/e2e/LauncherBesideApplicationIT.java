@@ -1,18 +1,9 @@
 package io.arewealive.standalone.e2e;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Files;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
-import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.Awa;
 import io.arewealive.health.HealthOptions;
@@ -20,8 +11,18 @@ import io.arewealive.health.HealthResult;
 import io.arewealive.standalone.AwaProcess;
 import io.arewealive.testkit.Ports;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.hsqldb.jdbc.JDBCDataSource;
 import org.hsqldb.server.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/monitoring-server.md, with an application that stores its keys in the database. */
 class LauncherBesideApplicationIT {
@@ -56,8 +57,17 @@ class LauncherBesideApplicationIT {
     }
 
     private Awa startInstance(String name, boolean hasKeys) throws InterruptedException {
-        var builder = Awa.builder().cluster("shop").name(name).port(Ports.free()).inMemory().database(database).release("1.4.2")
-                .set("awa.bind", "127.0.0.1").set("awa.store", "none").set("awa.jmx.enabled", "false").set("awa.min-instances", "1");
+        var builder = Awa.builder()
+                .cluster("shop")
+                .name(name)
+                .port(Ports.free())
+                .inMemory()
+                .database(database)
+                .release("1.4.2")
+                .set("awa.bind", "127.0.0.1")
+                .set("awa.store", "none")
+                .set("awa.jmx.enabled", "false")
+                .set("awa.min-instances", "1");
         Awa awa = (hasKeys ? builder.keysInDatabase() : builder).start();
         instances.add(awa);
         assertTrue(awa.awaitJoined(LaunchedServer.LONGEST));
@@ -66,8 +76,23 @@ class LauncherBesideApplicationIT {
 
     private AwaProcess.Result join(String cluster, String password) throws IOException {
         Files.writeString(home.resolve("db-password"), password + "\r\n");
-        return AwaProcess.run(home, "join", url, "--cluster", cluster, "--user", "shop", "--password-file", "db-password", "--snmp",
-                "--name", "monitor", "--host", "127.0.0.1", "--port", Integer.toString(Ports.free()));
+        return AwaProcess.run(
+                home,
+                "join",
+                url,
+                "--cluster",
+                cluster,
+                "--user",
+                "shop",
+                "--password-file",
+                "db-password",
+                "--snmp",
+                "--name",
+                "monitor",
+                "--host",
+                "127.0.0.1",
+                "--port",
+                Integer.toString(Ports.free()));
     }
 
     private void awaitStatus(int code, String text) {
@@ -85,7 +110,8 @@ class LauncherBesideApplicationIT {
 
         assertEquals(0, joined.code(), joined::toString);
         assertTrue(Files.readString(home.resolve("node.properties")).contains("awa.snmp.enabled=true"));
-        Map<String, String> environment = Map.of("AWA_SNMP_BIND", "127.0.0.1", "AWA_SNMP_PORT", Integer.toString(Ports.free()));
+        Map<String, String> environment =
+                Map.of("AWA_SNMP_BIND", "127.0.0.1", "AWA_SNMP_PORT", Integer.toString(Ports.free()));
         try (var server = AwaProcess.start(home, environment, List.of(), "server")) {
             server.awaitServing();
             awaitStatus(0, "2 of 2 online");

@@ -78,8 +78,9 @@ class StatusTableTest {
         var withoutMaster =
                 MIXED.with(Section.LEADERSHIPS, List.of(Statuses.vacantLeadership("master", "an election")));
 
-        assertTrue(
-                StatusTable.lines(withMaster, false, false).get(0).contains(", leader db-1, master db-1, table version 17;"));
+        assertTrue(StatusTable.lines(withMaster, false, false)
+                .get(0)
+                .contains(", leader db-1, master db-1, table version 17;"));
         assertTrue(StatusTable.lines(withoutMaster, false, false).get(0).contains(", leader db-1, table version 17;"));
     }
 

@@ -10,4 +10,9 @@ import java.util.List;
  * @param events the recent cluster events, newest first
  */
 record ClusterView(
-        String takenAt, List<ProblemList.Entry> problems, Table nodes, Table leaderships, Table jobs, List<String> events) {}
+        String takenAt,
+        List<ProblemList.Entry> problems,
+        Table nodes,
+        Table leaderships,
+        Table jobs,
+        List<String> events) {}

@@ -19,7 +19,8 @@ final class NodeRows {
         this.status = status;
         List<Items> nodes = status.rows("Nodes");
         this.hasHealth = nodes.stream().anyMatch(node -> !health(node).equals(UNKNOWN));
-        this.hasRelease = nodes.stream().anyMatch(node -> !node.textOr("release", "").isEmpty());
+        this.hasRelease =
+                nodes.stream().anyMatch(node -> !node.textOr("release", "").isEmpty());
         if (status.has("HealthChecks")) {
             status.rows("HealthChecks").stream()
                     .filter(check -> !check.text("severity").equals("info"))

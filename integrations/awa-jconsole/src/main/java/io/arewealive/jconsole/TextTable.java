@@ -72,7 +72,8 @@ final class TextTable {
         @Override
         public Component getTableCellRendererComponent(
                 JTable owner, @Nullable Object value, boolean isSelected, boolean hasFocus, int row, int column) {
-            boolean isAlarming = row >= 0 && row < tones.size() && tones.get(row).isAlarming();
+            boolean isAlarming =
+                    row >= 0 && row < tones.size() && tones.get(row).isAlarming();
             setForeground(isAlarming ? tones.get(row).color() : owner.getForeground());
             return super.getTableCellRendererComponent(owner, value, isSelected, hasFocus, row, column);
         }

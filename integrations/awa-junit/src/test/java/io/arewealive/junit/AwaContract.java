@@ -135,7 +135,8 @@ abstract class AwaContract {
             awaiting().until(() -> info().health() == HealthState.DOWN);
             assertEquals(Fitness.IMPAIRED, info().fitness());
             assertTrue(info().isReady());
-            String text = awa().status().sections().of(Section.HEALTH_CHECKS).get(0).text();
+            String text =
+                    awa().status().sections().of(Section.HEALTH_CHECKS).get(0).text();
             assertTrue(text.startsWith("no route") && !text.contains("secret"), text);
             return true;
         });
@@ -160,7 +161,8 @@ abstract class AwaContract {
         assertThrows(IllegalArgumentException.class, () -> awa().healthReporter("limit-64", HealthOptions.DEFAULT));
 
         checks.forEach(HealthReporter::close);
-        awaiting().until(() -> awa().status().sections().of(Section.HEALTH_CHECKS).isEmpty());
+        awaiting()
+                .until(() -> awa().status().sections().of(Section.HEALTH_CHECKS).isEmpty());
     }
 
     @Test

@@ -124,8 +124,8 @@ class ApplicationHealthIT {
 
     @Test
     void noContributorIsCalledInTests() {
-        var application = new SpringApplication(
-                InMemoryAwaIT.InMemoryNode.class, Indicators.class, AwaAutoConfiguration.class);
+        var application =
+                new SpringApplication(InMemoryAwaIT.InMemoryNode.class, Indicators.class, AwaAutoConfiguration.class);
         application.setEnvironment(new AbstractEnvironment() {});
         application.setRegisterShutdownHook(false);
 

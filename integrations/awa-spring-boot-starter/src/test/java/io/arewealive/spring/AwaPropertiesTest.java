@@ -74,7 +74,8 @@ class AwaPropertiesTest {
         variables(Map.of("AWA_NODE_TAG_HTTP", "a", "AWA_NODE_TAGS_ROLE", "b"));
 
         assertEquals(
-                Map.of("AWA_NODE_TAG_HTTP", "AWA_NODE_TAGS_HTTP"), new AwaProperties(environment).misspelledVariables());
+                Map.of("AWA_NODE_TAG_HTTP", "AWA_NODE_TAGS_HTTP"),
+                new AwaProperties(environment).misspelledVariables());
     }
 
     @Test

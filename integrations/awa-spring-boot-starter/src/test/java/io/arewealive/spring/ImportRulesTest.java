@@ -45,7 +45,8 @@ class ImportRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UP, UP", "DOWN, DOWN", "OUT_OF_SERVICE, DOWN", "Warning, DEGRADED", "UNKNOWN, UNKNOWN", "ODD, UNKNOWN"})
+    @CsvSource({"UP, UP", "DOWN, DOWN", "OUT_OF_SERVICE, DOWN", "Warning, DEGRADED", "UNKNOWN, UNKNOWN", "ODD, UNKNOWN"
+    })
     void statusBecomesState(String status, HealthState state) {
         assertEquals(state, new Contributor("queue", () -> status).check().state());
     }

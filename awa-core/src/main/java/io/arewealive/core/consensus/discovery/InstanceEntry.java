@@ -148,7 +148,7 @@ public record InstanceEntry(
     }
 
     /** Decodes the row of a node. */
-public static InstanceEntry of(DiscoveryRow row) {
+    public static InstanceEntry of(DiscoveryRow row) {
         return row.decode(values -> new InstanceEntry(
                 NodeId.parse(row.key().substring(KEY_PREFIX.length())),
                 values.next(),

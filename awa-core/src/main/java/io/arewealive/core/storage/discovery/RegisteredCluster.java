@@ -1,15 +1,15 @@
 package io.arewealive.core.storage.discovery;
 
-
-import io.arewealive.core.storage.pool.UrlLogin;
-import java.util.Optional;
-import java.util.List;
-import io.arewealive.core.storage.database.LimitedConnection;
-import io.arewealive.core.consensus.discovery.InstanceEntry;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
+import io.arewealive.core.consensus.discovery.InstanceEntry;
+import io.arewealive.core.storage.database.LimitedConnection;
 import io.arewealive.core.storage.pool.Connections;
-import java.util.Comparator;
+import io.arewealive.core.storage.pool.UrlLogin;
 import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * What a server needs to join the cluster of an application, according to the discovery table.
  *
@@ -34,7 +34,8 @@ public record RegisteredCluster(List<String> addresses, Optional<DiscoveryRow> k
                 }
             }
         };
-        List<DiscoveryRow> rows = new DiscoveryTable(database, cluster, false, schema, Optional.empty(), () -> 0).list();
+        List<DiscoveryRow> rows =
+                new DiscoveryTable(database, cluster, false, schema, Optional.empty(), () -> 0).list();
         return new RegisteredCluster(
                 rows.stream()
                         .filter(InstanceEntry::isStoredIn)

@@ -57,8 +57,8 @@ public final class DataDirectory implements AutoCloseable {
         Disk disk = disks.apply(new RealDisk(directory));
         try {
             IdentityFile file = start(disk, directory, clusterName);
-            Disk logDisk = disks.apply(
-                    new RealDisk(LogDirectories.prepare(directory, file.identity().epoch())));
+            Disk logDisk = disks.apply(new RealDisk(
+                    LogDirectories.prepare(directory, file.identity().epoch())));
             return new DataDirectory(Optional.of(directory), Optional.of(lock), disk, logDisk, file);
         } catch (IOException | RuntimeException e) {
             StartFailures.release(e, disk, lock);

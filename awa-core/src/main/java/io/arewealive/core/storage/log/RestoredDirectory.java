@@ -81,7 +81,8 @@ public final class RestoredDirectory {
             throws IOException {
         Files.write(directory.resolve(MARKER), new byte[0]);
         try (RealDisk disk = new RealDisk(directory)) {
-            LogDirectories.writeFirstSnapshot(new RealDisk(LogDirectories.prepare(directory, Epoch.FIRST)), meta, state);
+            LogDirectories.writeFirstSnapshot(
+                    new RealDisk(LogDirectories.prepare(directory, Epoch.FIRST)), meta, state);
             LastStart.write(disk, said);
             BusyFiles.delete(directory.resolve(MARKER));
             disk.forceDirectory();

@@ -1,12 +1,12 @@
 package io.arewealive.core.storage.pool;
 
-
-import java.util.Optional;
 import io.arewealive.core.base.values.LoginLimits;
-import java.util.Properties;
-import java.sql.SQLException;
-import java.sql.DriverManager;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Properties;
+
 /** Connects to a database through its JDBC URL, for code that has no {@code DataSource}. */
 public final class UrlLogin {
     private final String url;

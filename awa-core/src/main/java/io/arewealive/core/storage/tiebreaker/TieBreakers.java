@@ -1,15 +1,10 @@
 package io.arewealive.core.storage.tiebreaker;
 
-import io.arewealive.core.storage.pool.UrlLogin;
-import io.arewealive.core.base.values.LoginLimits;
 import io.arewealive.core.storage.discovery.DiscoveryTable;
 import io.arewealive.core.storage.pool.Connections;
+import io.arewealive.core.storage.pool.UrlLogin;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.LongSupplier;
 
 /** Creates tie-breakers. No connection is made before the first use. */
@@ -45,5 +40,5 @@ public final class TieBreakers {
      */
     public static TieBreaker in(String url, Optional<String> user, Optional<String> password, LongSupplier nanos) {
         return new DatabaseTieBreaker(new KeptConnection(new UrlLogin(url, user, password)::connect), nanos);
-}
+    }
 }

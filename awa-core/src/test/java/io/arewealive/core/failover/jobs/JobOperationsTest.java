@@ -95,9 +95,7 @@ class JobOperationsTest {
         cluster.runAt(2);
         a.fail();
         assertEquals(Severity.WARNING, problem().severity());
-        assertEquals(
-                "the last run failed on a: disk full",
-                problem().message());
+        assertEquals("the last run failed on a: disk full", problem().message());
         assertThrows(RejectedException.class, () -> cluster.operate(JobOperation.FORGET));
         a.restart();
         cluster.runAt(100);

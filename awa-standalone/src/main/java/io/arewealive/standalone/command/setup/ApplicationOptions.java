@@ -1,6 +1,5 @@
 package io.arewealive.standalone.command.setup;
 
-import io.arewealive.standalone.cli.Shell;
 import io.arewealive.core.consensus.discovery.DiscoveryRow;
 import io.arewealive.core.security.PortableKeys;
 import io.arewealive.core.storage.discovery.RegisteredCluster;
@@ -9,10 +8,10 @@ import io.arewealive.show.FailureText;
 import io.arewealive.show.Masking;
 import io.arewealive.standalone.cli.CommandFailed;
 import io.arewealive.standalone.cli.Exit;
+import io.arewealive.standalone.cli.Shell;
 import io.arewealive.standalone.cli.TextFile;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -79,7 +78,8 @@ final class ApplicationOptions {
         } catch (SQLException e) {
             throw new CommandFailed(
                     Exit.NO_SERVER,
-                    "the table awa_discovery cannot be read: " + new Masking(password.stream()).apply(FailureText.of(e)));
+                    "the table awa_discovery cannot be read: "
+                            + new Masking(password.stream()).apply(FailureText.of(e)));
         }
     }
 }

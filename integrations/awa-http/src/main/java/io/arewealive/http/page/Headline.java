@@ -98,8 +98,9 @@ record Headline(Tone tone, String text, Optional<Instant> since) {
     }
 
     private static String describe(Problem problem) {
-        String message =
-                SHOWN_WHOLE.contains(problem.code()) ? problem.message() : END_OF_CLAUSE.split(problem.message(), 2)[0];
+        String message = SHOWN_WHOLE.contains(problem.code())
+                ? problem.message()
+                : END_OF_CLAUSE.split(problem.message(), 2)[0];
         String text = problem.displaySubject() + ": " + message;
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
     }

@@ -61,7 +61,8 @@ record JobTables(ClusterStatus status) {
                 .add(new Element("small").add(Times.withDistance(run.began())));
         run.message().ifPresent(message -> cell.add(Cards.soft(message)));
         if (run.outcome() != RunState.DONE) {
-            job.lastSuccess().ifPresent(time -> cell.add(Cards.soft("last success ").add(Times.withDistance(time))));
+            job.lastSuccess()
+                    .ifPresent(time -> cell.add(Cards.soft("last success ").add(Times.withDistance(time))));
         }
         return cell;
     }

@@ -77,11 +77,11 @@ final class Overview {
         Element item = new Element("li", "problem " + tone.cssClass())
                 .add(tone.mark(problem.severity() == Severity.INFO ? "notice" : Words.of(problem.severity())))
                 .add(Times.addMessage(
-                        new Element("b").text(problem.displaySubject() + ": "), problem.message(), times.namedBy(problem)));
+                        new Element("b").text(problem.displaySubject() + ": "),
+                        problem.message(),
+                        times.namedBy(problem)));
         times.since(problem).ifPresent(since -> item.add(Cards.soft("since ").add(Times.withDistance(since))));
-        return problem.remedy().isEmpty()
-                ? item
-                : item.add(new Element("p").text("What to do: " + problem.remedy()));
+        return problem.remedy().isEmpty() ? item : item.add(new Element("p").text("What to do: " + problem.remedy()));
     }
 
     static Element events(List<Event> events) {

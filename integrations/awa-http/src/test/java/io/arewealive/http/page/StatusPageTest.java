@@ -123,7 +123,9 @@ class StatusPageTest {
                 "Nodes " + (size == 3 ? 2 : size - 2) + " of " + size + " online Voters 2 of 3 online Quorum yes");
         assertContains(text, "Offline since 2026-11-20 11:50:00 UTC : cable");
         assertContains(text, "Last outage 2026-11-19 21:14:05 UTC , for 7 min: process ended");
-        assertContains(text, "nightly-report 0 2 * * * UTC waiting done on db-1 2026-11-20 02:00:00 UTC 2026-11-21 02:00:00 UTC");
+        assertContains(
+                text,
+                "nightly-report 0 2 * * * UTC waiting done on db-1 2026-11-20 02:00:00 UTC 2026-11-21 02:00:00 UTC");
         assertContains(text, "nightly-report db-1 done after 41");
         assertContains(text, "web 10.0.0.50/32 db-2 running");
     }
@@ -228,7 +230,9 @@ class StatusPageTest {
         var cluster = new ExampleCluster(1);
         cluster.set(
                 Section.RUNS,
-                List.of(run(RunState.FAILED, cluster.now()), run(RunState.DONE, cluster.now().plusSeconds(60))));
+                List.of(
+                        run(RunState.FAILED, cluster.now()),
+                        run(RunState.DONE, cluster.now().plusSeconds(60))));
 
         assertContains(
                 visibleText(cluster), "report db-1 done 2026-08-20 08:01:00 UTC report db-1 failed 2026-08-20 08:00");

@@ -95,8 +95,8 @@ public record JobHealth(JobSnapshot snapshot, JobEntry entry, QueueProgress queu
             return status(JobState.PAUSED, next, problem);
         }
         Optional<String> skipped = skippedDue()
-                .map(due -> "a run is skipped: an instance whose data is missing may have started it (due at " + due
-                        + ")");
+                .map(due ->
+                        "a run is skipped: an instance whose data is missing may have started it (due at " + due + ")");
         if (skipped.isPresent()) {
             return status(JobState.LOST, next, skipped);
         }
