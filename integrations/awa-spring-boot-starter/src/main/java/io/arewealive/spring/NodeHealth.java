@@ -55,7 +55,7 @@ record NodeHealth(String status, Map<String, Object> details) {
         details.put(
                 "problems",
                 cluster.problems().stream()
-                        .map(problem -> problem.subject() + ": " + problem.message())
+                        .map(problem -> problem.displaySubject() + ": " + problem.message())
                         .toList());
         if (refusal.isPresent()) {
             details.put("refusal", refusal.get());

@@ -139,7 +139,8 @@ record AlertMessage(
 
     String finding() {
         boolean isOver = reason().equals(Optional.of(EndReason.ENDED));
-        return isOver ? subject + " (was: " + message + ")" : subject + ": " + message;
+        String shown = new Problem(severity, subject, message, remedy).displaySubject();
+        return isOver ? shown + " (was: " + message + ")" : shown + ": " + message;
     }
 
     Optional<EndReason> reason() {

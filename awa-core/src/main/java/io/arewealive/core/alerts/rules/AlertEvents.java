@@ -97,7 +97,7 @@ public final class AlertEvents {
         Report report = alert.report();
         Problem problem = report.problem();
         String subject = report.node().orElse(problem.subject());
-        String where = problem.subject() + (subject.equals(problem.subject()) ? "" : " on " + subject);
+        String where = problem.displaySubject() + (subject.equals(problem.subject()) ? "" : " on " + subject);
         return new ClusterEventDraft(
                 EventType.DEGRADED,
                 alert.isOpen() && announcedBy.isEmpty() ? problem.severity() : Severity.INFO,

@@ -165,7 +165,7 @@ public final class AlertTracker {
                                 worst.severity(),
                                 SUMMARY.subject(),
                                 rest.size() + " more problems are not alerted individually, such as "
-                                        + worst.problem().subject() + ": "
+                                        + worst.problem().displaySubject() + ": "
                                         + worst.problem().message(),
                                 "see the status for the full list"),
                         now));

@@ -72,13 +72,13 @@ class RejectedMailIT {
 
         assertEquals(SendResult.DELIVERED, send(summaryOf(alert("lottery"))));
         assertEquals(List.of(OPS), smtp.delivered());
-        assertTrue(smtp.texts().get(1).contains("schedule report: job-failed"), smtp.texts()::toString);
+        assertTrue(smtp.texts().get(1).contains("job report: job-failed"), smtp.texts()::toString);
     }
 
     @Test
     void acceptedSummaryKeepsItsTexts() {
         assertEquals(SendResult.DELIVERED, send(summaryOf(alert("disk full"))));
         assertEquals(1, smtp.texts().size());
-        assertTrue(smtp.texts().get(0).contains("schedule report: disk full"), smtp.texts()::toString);
+        assertTrue(smtp.texts().get(0).contains("job report: disk full"), smtp.texts()::toString);
     }
 }

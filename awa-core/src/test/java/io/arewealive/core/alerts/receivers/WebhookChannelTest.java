@@ -41,7 +41,7 @@ class WebhookChannelTest {
     @Test
     void alertHasTheDocumentedFields() {
         assertEquals(parse("""
-                {"text": "AWA `shop`, warning: `schedule report: it failed` Remedy: `see its log`",
+                {"text": "AWA `shop`, warning: `job report: it failed` Remedy: `see its log`",
                  "state": "raised", "id": "id-1", "cluster": "shop", "code": "job-failed", "severity": "warning",
                  "subject": "schedule report", "message": "it failed", "remedy": "see its log", "since": "2026-11-20T12:00:00Z"}
                 """), json(new Notice.Transition(alert("it failed", Optional.empty()))));
@@ -55,7 +55,7 @@ class WebhookChannelTest {
                 json(new Notice.Transition(alert(message, Optional.of(new Alert.End(2, TIME, EndReason.ENDED)))));
 
         assertEquals(
-                "AWA `shop`, resolved after 1s: `schedule report (was: ' # ‹!channel› @here [x](http://127.0.0.1/) \")`",
+                "AWA `shop`, resolved after 1s: `job report (was: ' # ‹!channel› @here [x](http://127.0.0.1/) \")`",
                 body.getString("text"));
         assertEquals(message, body.getString("message"));
     }
@@ -80,8 +80,8 @@ class WebhookChannelTest {
         JsonObject body = json(new Notice.Summary("id-s", TIME, List.of(paused, open), List.of(open), true));
 
         assertEquals(
-                "AWA `shop`, warning: `alerts: 1 open; 1 raised and 1 cleared`\nwarning: `schedule report: it failed`"
-                        + "\nnot resolved, but the job was paused after 1s: `schedule report: it failed`",
+                "AWA `shop`, warning: `alerts: 1 open; 1 raised and 1 cleared`\nwarning: `job report: it failed`"
+                        + "\nnot resolved, but the job was paused after 1s: `job report: it failed`",
                 body.getString("text"));
         assertEquals("raised", body.getString("state"));
         assertEquals("id-1", body.getJsonArray("open").getJsonObject(0).getString("id"));
