@@ -209,7 +209,7 @@ groups:
         expr: >-
           count by (namespace, cluster, name, severity) (
           label_replace(awa_health_check_info{level!="info"}, "severity", "$1", "level", "(.*)")
-          unless on (namespace, cluster, viewer) (awa_quorum == 0 and on (namespace, cluster) awa_quorum == 1))
+          unless on (namespace, cluster, viewer, instance) (awa_quorum == 0 and on (namespace, cluster) awa_quorum == 1))
       - alert: AwaHealthCheckFailed
         expr: >-
           awa:health_check:failing{severity="critical"}

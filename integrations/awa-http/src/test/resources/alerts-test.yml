@@ -39,6 +39,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="AwaHealthCheckFailed",name="queue",severity="critical"}', value: 1}
           - {labels: '{alertname="AwaHealthCheckFailed",name="mail",severity="warning"}', value: 1}
+  - name: an isolated instance does not hide a health check in the metrics of Actuator
+    interval: 1m
+    input_series:
+      - {series: 'awa_quorum{cluster="c",instance="a"}', values: '1+0x10'}
+      - {series: 'awa_quorum{cluster="c",instance="x"}', values: '0+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",instance="a",name="queue",node="a",level="warning"}', values: '1+0x10'}
+      - {series: 'awa_health_check_info{cluster="c",instance="x",name="cache",node="x",level="critical"}', values: '1+0x10'}
+      - {series: 'awa_problem_severity{cluster="c",instance="a",code="health-check-failed"}', values: '2+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname, name, severity) (ALERTS{alertstate="firing", alertname=~"Awa(HealthCheckFailed|Problem)"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="AwaHealthCheckFailed",name="queue",severity="warning"}', value: 1}
   - name: a health check fires without a quorum
     interval: 1m
     input_series:

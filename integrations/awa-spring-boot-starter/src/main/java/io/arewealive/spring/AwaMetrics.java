@@ -95,6 +95,7 @@ record AwaMetrics(RecentStatus recent, Supplier<List<String>> jobNames) implemen
                     .tag("code", code.word())
                     .register(registry);
         }
+        HealthMeters.register(recent, registry);
     }
 
     private Gauge.Builder<?> gauge(String name, String description, ToLongFunction<ClusterStatus> value) {
