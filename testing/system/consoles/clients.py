@@ -3,83 +3,35 @@
 With ONLY_TAB=1, the script tests only the AWA tab, through "awa jconsole".
 """
 
-import html
 import os
 import re
 import shutil
 import signal
-import socket
 import subprocess
-import time
 
-import screenshots
 from cluster import AWA, Cluster
+from gui import PLUGIN, Gui, start_display
 from lab import Lab, wait
 
 ADDRESS = "127.0.1.1:7091"
 PASSWORD = "password-of-the-test"
 SECRET = "not-for-remote-clients"
-AGENT_PORT = 7999
-PLUGIN = AWA.parent.parent / "share/jmx/awa-jconsole.jar"
 BROKEN_TAB = r"CRITICAL Cluster orders: 2 of 3 nodes online.*\[node-offline\] Remedy: .*db-3=offline.*Leaderships.*Recent events \d{4}-"
 # A client that sees the process of the server would read its arguments locally.
 WITHOUT_LOCAL_PROCESSES = ["unshare", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
                            'mount -t tmpfs -o mode=755 none /tmp/hsperfdata_root && "$@"', "sh"]
 
 
-class Gui:
-    def __init__(self, name: str, *command: object) -> None:
-        self.process = lab.start(name, "setsid", *command)
-
-    def __enter__(self) -> "Gui":
-        return self
-
-    def __exit__(self, *failure: object) -> None:
-        self.ask("screenshot", f"{lab.work}/last.png")
-        os.killpg(self.process.pid, signal.SIGKILL)
-        self.process.wait()
-
-    def ask(self, *words: str) -> str:
-        try:
-            with socket.create_connection(("127.0.0.1", AGENT_PORT), 60) as agent:
-                agent.sendall("\t".join(words).encode())
-                agent.shutdown(socket.SHUT_WR)
-                return agent.makefile().read()
-        except ConnectionError as error:
-            return str(error)
-
-    def text(self) -> str:
-        return " ".join(html.unescape(re.sub("<[^>]*>", " ", self.ask("text"))).split())
-
-    def do(self, *words: str) -> None:
-        wait(" ".join(words), lambda: self.ask(*words) == "done", 60, self.text)
-
-    def shows(self, pattern: str) -> None:
-        wait(pattern, lambda: re.search(pattern, self.text()), 60, self.text)
-        assert "Exception" not in self.text(), self.text()
-
-    def log_in(self, user: str, button: str) -> None:
-        self.do("type", "Username", user)
-        self.do("type", "Password", PASSWORD)
-        self.do("click", button)
-
-    def screenshot(self, name: str) -> None:
-        if screenshots.DIRECTORY:
-            time.sleep(2)  # Swing does not report when a resized window has been painted
-            self.do("screenshot", f"{screenshots.DIRECTORY}/{name}.png")
-
-
 def java_options() -> list[str]:
-    return [f"-javaagent:{lab.work}/agent.jar={AGENT_PORT}", "-XX:TieredStopAtLevel=1", f"-Duser.home={lab.work}",
-            f"-Djavax.net.ssl.trustStore={lab.work}/awa-trust.p12", "-Djavax.net.ssl.trustStorePassword=changeit"]
+    return [*gui_options, f"-Djavax.net.ssl.trustStore={lab.work}/awa-trust.p12", "-Djavax.net.ssl.trustStorePassword=changeit"]
 
 
 def start_client(is_remote: bool, program: str, *arguments: str) -> Gui:
-    return Gui(program, *(WITHOUT_LOCAL_PROCESSES if is_remote else []), program, *(f"-J{option}" for option in java_options()), *arguments)
+    return Gui(lab, program, *(WITHOUT_LOCAL_PROCESSES if is_remote else []), program, *(f"-J{option}" for option in java_options()), *arguments)
 
 
 def awa_jconsole(server: str) -> Gui:
-    return Gui("awa-jconsole", "env", "AWA_CDS=off", f"JAVA_TOOL_OPTIONS={' '.join(java_options())}",
+    return Gui(lab, "awa-jconsole", "env", "AWA_CDS=off", f"JAVA_TOOL_OPTIONS={' '.join(java_options())}",
                AWA, "jconsole", "--data", lab.work / server / "data")
 
 
@@ -110,7 +62,7 @@ def jconsole(user: str | None) -> None:
         if user:
             gui.do("click", "Remote Process")
             gui.do("type", "Remote Process", ADDRESS)
-            gui.log_in(user, "Connect ")
+            gui.log_in(user, PASSWORD, "Connect ")
         else:
             gui.do("click", "Insecure connection")
         gui.do("maximize")
@@ -137,7 +89,7 @@ def visualvm(user: str | None) -> None:
             gui.do("click", "Add &JMX Connection")
             gui.do("type", "Connection", ADDRESS)
             gui.do("click", "Use security credentials")
-            gui.log_in(user, "OK")
+            gui.log_in(user, PASSWORD, "OK")
             gui.do("open", f"{user}@{ADDRESS} (pid")
         gui.shows("Host: .*JVM: OpenJDK")
         assert (SECRET in gui.text()) == (user is None), gui.text()
@@ -157,9 +109,8 @@ def run(*command: object) -> None:
 
 lab = Lab()
 run("mount", "--mkdir", "-t", "tmpfs", "-o", "mode=755", "none", "/tmp/hsperfdata_root")
-os.environ.update(DISPLAY=":77", AWA_JAVA_OPTS=f"-Dtoken={SECRET}")
-lab.start("xvfb", "Xvfb", ":77", "-screen", "0", "1200x640x24", "-nolock", "-nolisten", "unix", "-noreset")
-run("jar", "cfm", "agent.jar", lab.write("manifest", "Premain-Class: GuiAgent\n"), "-C", "classes", "GuiAgent.class")
+os.environ["AWA_JAVA_OPTS"] = f"-Dtoken={SECRET}"
+gui_options = start_display(lab, "1200x640")
 run(AWA, "init", "--cluster", "orders", "--dir", "keys", "--host", "127.0.1.1")
 cluster = Cluster(lab, 3, f"awa.security.keystore={lab.work}/keys", "awa.jmx.port=7091", "awa.jmx.bind={address}", "awa.jmx.host={address}",
                   "awa.jmx.users.operator.role=operator", *(f"awa.jmx.users.{user}.password={PASSWORD}" for user in ("operator", "monitor")))

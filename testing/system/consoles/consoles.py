@@ -19,6 +19,11 @@ TEMPLATES = {"SNMP": "share/zabbix/awa-snmp-6.0.yaml", "JMX": "share/jmx/zabbix-
 PREVIOUS_RELEASE = "13aaea89"
 
 
+def faster(config: str, speedup: int, before: str = "delay: |,") -> str:
+    """Shortens each duration that follows the pattern. The default pattern suits a Zabbix template."""
+    return re.sub(rf"({before})(\d+)([sm])\b", lambda it: f"{it[1]}{round(int(it[2]) * (60 if it[3] == 'm' else 1) / speedup)}s", config)
+
+
 class Zabbix:
     """Has the templates of the previous release until they are upgraded."""
 

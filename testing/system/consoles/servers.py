@@ -1,6 +1,5 @@
 """Three servers, watched by the objects of awa nagios config and by Zabbix. Each failure must notify once. All intervals are a third as long."""
 
-import re
 import shutil
 import socket
 import time
@@ -8,16 +7,12 @@ from typing import Callable
 
 import screenshots
 from cluster import Cluster
-from consoles import RECOVERY, Zabbix
+from consoles import RECOVERY, Zabbix, faster
 from lab import Lab, Postgres, wait
 from nagios import Icinga, Nagios
 
 SPEEDUP = 3
 PORTS = {"cache": 6379, "search": 9200, "shop": 8080}
-
-
-def faster(template: str) -> str:
-    return re.sub(r"(delay: |,)(\d+)([sm])\b", lambda it: f"{it[1]}{round(int(it[2]) * (60 if it[3] == 'm' else 1) / SPEEDUP)}s", template)
 
 
 def serve(name: str) -> None:
@@ -84,7 +79,7 @@ lab.name("single.test", ["127.0.1.1"])
 for each in cluster.addresses:
     zabbix.add(each, ["SNMP"], "AWA orders", {"GROUP": "AWA orders"})
 zabbix.add("single", ["SNMP"])
-zabbix.upgrade_and_start(faster)
+zabbix.upgrade_and_start(lambda template: faster(template, SPEEDUP))
 zabbix.add_trap_host()
 wait("the services are known", lambda: "service shop" in cluster.awa("nagios", "config"))
 nagios = Nagios(lab, cluster.awa("nagios", "config"), 60 // SPEEDUP)
