@@ -60,7 +60,8 @@ final class AllProblems {
                         : node)
                 .toList();
         ClusterStatus withJobs = withRows(status.with(nodes, List.of()), Section.JOBS, "job-");
-        return withRows(withRows(withJobs, Section.PACKAGES, "package-"), Section.SERVICES, "service-");
+        ClusterStatus withChecks = withRows(withJobs, Section.HEALTH_CHECKS, "health-");
+        return withRows(withRows(withChecks, Section.PACKAGES, "package-"), Section.SERVICES, "service-");
     }
 
     private static <T> ClusterStatus withRows(ClusterStatus status, Section<T> section, String prefix) {
@@ -112,7 +113,10 @@ final class AllProblems {
     }
 
     private static Problem problem(ProblemCode code, Severity severity) {
-        String subject = code.word().replaceAll("^job-", "schedule $0").replaceAll("^(package|service)-", "$1 $0");
+        String subject = code.word()
+                .replaceAll("^job-", "schedule $0")
+                .replaceAll("^health-", "health check $0")
+                .replaceAll("^(package|service)-", "$1 $0");
         return new Problem(code, severity, subject, "M\u00fcller's \"disk\" is full", "mend it");
     }
 }

@@ -16,7 +16,7 @@ from lab import Lab, wait
 ADDRESS = "127.0.1.1:7091"
 PASSWORD = "password-of-the-test"
 SECRET = "not-for-remote-clients"
-BROKEN_TAB = r"CRITICAL Cluster orders: 2 of 3 nodes online.*\[node-offline\] Remedy: .*db-3=offline.*Leaderships.*Recent events \d{4}-"
+BROKEN_TAB = r"CRITICAL Cluster orders: 2 of 3 nodes online.*\[node-offline\] Remedy: .*db-3=\W*offline.*Leaderships.*Recent events \d{4}-"
 # A client that sees the process of the server would read its arguments locally.
 WITHOUT_LOCAL_PROCESSES = ["unshare", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
                            'mount -t tmpfs -o mode=755 none /tmp/hsperfdata_root && "$@"', "sh"]
@@ -38,7 +38,7 @@ def awa_jconsole(server: str) -> Gui:
 def tab() -> None:
     """Watches the AWA tab of db-3 while that server is healthy, hangs and is killed, and then the tab of db-1."""
     with awa_jconsole("db-3") as gui:
-        gui.shows("OK Cluster orders: 3 of 3 nodes online.*Node table, version .*db-3=online")
+        gui.shows("OK Cluster orders: 3 of 3 nodes online.*Node table, version .*db-3=\\W*online")
         gui.do("maximize")
         wait("JConsole closes its progress dialog", lambda: "Connecting to" not in gui.text(), 60, gui.text)
         gui.screenshot("jconsole-tab-healthy")

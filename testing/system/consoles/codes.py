@@ -30,6 +30,7 @@ def check_all(severity: str) -> None:
             found = [name for name in names if re.search(rf"(?<![\w-]){text}(?![\w-])", name)]
             assert len(found) == 1, (kind, severity, code, found)
         assert 'insecure: insecure: Müller\'s "disk" is full' in "\n".join(names), names
+        assert any("of health check health-check-failed" in name for name in names), names
         assert not any("the cluster has" in name or "nodes offline" in name for name in names), names
         print(f"{kind}: one alarm for each code as {severity}")
 
