@@ -11,10 +11,9 @@ import urllib.request
 from pathlib import Path
 from typing import Any, Callable, Iterable
 
-from lab import DIST, JAVA, ROOT, Lab, Postgres, wait
+from lab import DIST, JAVA, RECOVERY, ROOT, Lab, Postgres, wait
 from nagios import Nagios
 
-RECOVERY = "recovery"
 TEMPLATES = {"SNMP": "share/zabbix/awa-snmp-6.0.yaml", "JMX": "share/jmx/zabbix-template.yaml"}
 PREVIOUS_RELEASE = "13aaea89"
 
@@ -127,9 +126,9 @@ class DocumentedNagios(Nagios):
 class Prometheus:
     """Discovers the instances in the files of the directory targets."""
 
-    def __init__(self, lab: Lab) -> None:
-        shutil.copy(DIST / "share/prometheus/awa-alerts.yml", lab.work)
-        shipped = (DIST / "share/prometheus/prometheus.yml").read_text()
+    def __init__(self, lab: Lab, speedup: int = 1) -> None:
+        rules, shipped = (faster((DIST / "share/prometheus" / name).read_text(), speedup, "for: |interval: ") for name in ("awa-alerts.yml", "prometheus.yml"))
+        lab.write("awa-alerts.yml", rules)
         config = lab.write("prometheus.yml", shipped.split("    scheme:")[0] + "    file_sd_configs: [{files: ['targets/*.json']}]\n")
         lab.start("prometheus", "prometheus", f"--config.file={config}", "--storage.tsdb.path=tsdb", "--web.listen-address=127.0.0.1:9090")
         self.started = int(time.time())
@@ -144,7 +143,7 @@ class Prometheus:
             seconds = {second for second, _ in series["values"]}
             for second in sorted(seconds):
                 if second - 1 not in seconds:
-                    reports.append(" ".join(series["metric"].get(label, "") for label in ("alertname", "code", "name")))
+                    reports.append((second, " ".join(series["metric"].get(label, "") for label in ("alertname", "code", "name", "severity"))))
                 if second + 1 not in seconds and second < now:
-                    reports.append(RECOVERY)
-        return reports
+                    reports.append((second, RECOVERY))
+        return [text for _, text in sorted(reports)]

@@ -10,8 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 import screenshots
-from consoles import RECOVERY, TEMPLATES, DocumentedNagios, Prometheus, Zabbix
-from lab import Lab, Postgres, wait
+from consoles import TEMPLATES, DocumentedNagios, Prometheus, Zabbix
+from lab import RECOVERY, Lab, Postgres, wait
 
 # Longer than the slowest console needs for an alarm.
 QUIET_SECONDS = 150

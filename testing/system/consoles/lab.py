@@ -11,6 +11,7 @@ from typing import Callable
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 DIST = ROOT / "awa-standalone/src/dist"
+RECOVERY = "recovery"
 JAVA = ["java", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"]
 
 
@@ -46,11 +47,11 @@ class Lab:
         with open(self.work / f"{name}.out", "a") as log:
             return subprocess.Popen([str(word) for word in command], stdin=subprocess.PIPE, stdout=log, stderr=log, cwd=self.work, text=True, bufsize=1)
 
-    def start_java(self, name: str, address: str, *command: str) -> subprocess.Popen[str]:
+    def start_java(self, name: str, address: str, *command: str, class_path: str = "") -> subprocess.Popen[str]:
         """Starts a program of this directory with the JMX port of the JDK, and waits until it is ready."""
         jmx = {"host": address, "port": 7091, "rmi.port": 7091, "authenticate": "false", "ssl": "false"}
         process = self.start(name, *JAVA, *(f"-Dcom.sun.management.jmxremote.{key}={value}" for key, value in jmx.items()),
-                             f"-Djava.rmi.server.hostname={address}", "-cp", self.class_path, *command)
+                             f"-Djava.rmi.server.hostname={address}", "-cp", class_path or self.class_path, *command)
         wait(f"{name} is ready", lambda: "READY" in (self.work / f"{name}.out").read_text())
         return process
 

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from lab import DIST, Lab
+from lab import DIST, RECOVERY, Lab
 
 # Nagios logs each notification, so these commands need not send mail.
 COMMANDS = "".join(f"define command {{\ncommand_name {name}\ncommand_line /bin/true\n}}\n"
@@ -40,6 +40,11 @@ class Nagios:
         """Returns the name of the host or service of each notification."""
         return re.findall(r"NOTIFICATION: .*?;([^;]+);(?:DOWN|UNREACHABLE|WARNING|CRITICAL|UNKNOWN);", self.log())
 
+    def history(self) -> list[str]:
+        """Returns the name, state and output of each notification, or RECOVERY."""
+        sent = re.findall(r"NOTIFICATION: .*?;([^;\n]+);(UP|OK|DOWN|UNREACHABLE|WARNING|CRITICAL|UNKNOWN);[\w-]+;(.*)", self.log())
+        return [RECOVERY if state in ("OK", "UP") else f"{name} {state} {output}" for name, state, output in sent]
+
 
 class Icinga:
     """Runs with Debian's notification rules and users. The mail commands write to a file instead."""
@@ -49,7 +54,9 @@ class Icinga:
         objects = with_paths(lab, objects).replace("= 30s", f"= {minute_seconds // 2}s").replace("= 1m", f"= {minute_seconds}s")
         defaults = "".join(f'include "/etc/icinga2/conf.d/{name}.conf"\n' for name in ("templates", "timeperiods", "users", "notifications"))
         commands = "".join(f"""
-            object NotificationCommand "mail-{kind}-notification" {{ command = "echo $notification.type$ ${kind}.name$ >>{self.sent}" }}
+            object NotificationCommand "mail-{kind}-notification" {{
+              command = "echo $notification.type$ ${kind}.name$ @ ${kind}.state$ ${kind}.output$ >>{self.sent}"
+            }}
             """ for kind in ("host", "service"))
         config = lab.write("icinga/config", f"""
             include <itl>
@@ -61,4 +68,9 @@ class Icinga:
                   *(f"-D{kind}Dir={config.parent}" for kind in ("Data", "Log", "InitRun", "Cache", "Spool")))
 
     def notifications(self) -> list[str]:
-        return ["AWA" if name == "awa" else name for name in re.findall(r"^PROBLEM (.*)$", self.sent.read_text(), re.M)]
+        return ["AWA" if name == "awa" else name for name in re.findall(r"^PROBLEM (.*?) @", self.sent.read_text(), re.M)]
+
+    def history(self) -> list[str]:
+        """Returns the name, state and output of each notification, or RECOVERY."""
+        sent = re.findall(r"^(PROBLEM|RECOVERY) (.*?) @ (.*)", self.sent.read_text(), re.M)
+        return [RECOVERY if kind == "RECOVERY" else f"{name} {result}" for kind, name, result in sent]

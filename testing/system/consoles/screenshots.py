@@ -18,14 +18,14 @@ def capture(lab: Lab, name: str, url: str, height: int) -> None:
                     "--virtual-time-budget=8000", f"--screenshot={DIRECTORY}/{name}.png", url], check=True, capture_output=True, timeout=120)
 
 
-def of_nagios(lab: Lab, nagios: Nagios) -> None:
+def of_nagios(lab: Lab, nagios: Nagios, name: str = "nagios") -> None:
     pages = "/usr/share/nagios4/htdocs"
     config = lab.write("nagios/cgi", f"main_config_file={nagios.home}/config\nphysical_html_path={pages}\nurl_html_path={pages}\n"
                                      "use_authentication=0\nenable_page_tour=0\n")
     response = subprocess.check_output("/usr/lib/cgi-bin/nagios4/status.cgi", text=True,
                                        env={"NAGIOS_CGI_CONFIG": str(config), "REQUEST_METHOD": "GET", "QUERY_STRING": "host=all", "REMOTE_USER": "admin"})
     page = response.split("\n\n", 1)[1].replace(f"{pages}/stylesheets", "/etc/nagios4/stylesheets")
-    capture(lab, "nagios", lab.write("nagios/status.html", page).as_uri(), 350)
+    capture(lab, name, lab.write("nagios/status.html", page).as_uri(), 350)
 
 
 def of_dashboard(lab: Lab, zabbix: Zabbix, host: str, name: str) -> None:
@@ -35,6 +35,6 @@ def of_dashboard(lab: Lab, zabbix: Zabbix, host: str, name: str) -> None:
     capture(lab, name, f"{ZABBIX}host.dashboard.view&hostid={host}&from=now-5m&to=now&kiosk=1", 1250)
 
 
-def of_zabbix(lab: Lab, zabbix: Zabbix, host: str) -> None:
-    of_dashboard(lab, zabbix, host, "zabbix-dashboard")
-    capture(lab, "zabbix-problems", f"{ZABBIX}problem.view&show=2&show_opdata=1&kiosk=1", 1250)
+def of_zabbix(lab: Lab, zabbix: Zabbix, host: str, name: str = "zabbix") -> None:
+    of_dashboard(lab, zabbix, host, f"{name}-dashboard")
+    capture(lab, f"{name}-problems", f"{ZABBIX}problem.view&show=2&show_opdata=1&kiosk=1", 1250)

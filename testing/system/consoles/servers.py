@@ -7,8 +7,8 @@ from typing import Callable
 
 import screenshots
 from cluster import Cluster
-from consoles import RECOVERY, Zabbix, faster
-from lab import Lab, Postgres, wait
+from consoles import Zabbix, faster
+from lab import RECOVERY, Lab, Postgres, wait
 from nagios import Icinga, Nagios
 
 SPEEDUP = 3
