@@ -17,6 +17,8 @@ import io.arewealive.benchmarks.footprint.LargeClusterBenchmark;
 import io.arewealive.benchmarks.footprint.SimulatedClusterBenchmark;
 import io.arewealive.benchmarks.harness.BenchmarkContext;
 import io.arewealive.benchmarks.harness.BenchmarkKeys;
+import io.arewealive.benchmarks.health.HealthCheckCpuBenchmark;
+import io.arewealive.benchmarks.health.HealthDetectionBenchmark;
 import io.arewealive.benchmarks.micro.JmhRunner;
 import io.arewealive.benchmarks.monitoring.ClusterCheckBenchmark;
 import io.arewealive.benchmarks.monitoring.HttpBenchmark;
@@ -137,6 +139,11 @@ public final class Benchmarks {
             case QUEUE -> new ContendedLockBenchmark(context)::measure;
             case TASKS -> new LeaderTaskBenchmark(context)::measure;
             case SPRING -> new SpringStartBenchmark(context)::measure;
+            case HEALTH ->
+                () -> {
+                    context.attempt("the detection of failures", new HealthDetectionBenchmark(context)::measure);
+                    new HealthCheckCpuBenchmark(context).measure();
+                };
             case KV -> new KeyValueBenchmark(context)::measure;
             case LEAD -> new LeaderFailoverBenchmark(context)::measureCrashes;
             case STALL -> new LeaderFailoverBenchmark(context)::measureStalls;

@@ -7,6 +7,7 @@ import io.arewealive.benchmarks.workload.JobRuns;
 import io.arewealive.benchmarks.workload.LockLoad;
 import io.arewealive.benchmarks.workload.Postgres;
 import io.arewealive.failover.Schedule;
+import io.arewealive.health.HealthResult;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * A service that embeds a node and uses jobs, locks and leader tasks.
+ * A service that embeds a node and uses jobs, locks, leader tasks and health checks.
  *
  * <p>Arguments: cluster, name, profile, port, directory of the TLS keys or {@code -}, and {@code database} or the addresses of all nodes,
  * separated by commas; then
@@ -82,6 +83,7 @@ public final class ServiceNode {
             case "lead" -> lead(Integer.parseInt(words[1]));
             case "watch" -> task.start(awa.failover().leadership("watched"));
             case "spin" -> task.spin(Integer.parseInt(words[1]), Duration.parse(words[2]));
+            case "checks" -> addHealthChecks(Integer.parseInt(words[1]));
             case "set" -> set(words[1], words[2]);
             case "entries" -> Long.toString(awa.log().status().commit());
             case "running" -> Integer.toString(runningTasks.get());
@@ -94,6 +96,13 @@ public final class ServiceNode {
         awa.settings()
                 .set(awa.settings().newCommandId(), key, value, Duration.ofSeconds(10))
                 .orElseThrow();
+        return "";
+    }
+
+    private String addHealthChecks(int count) {
+        for (int number = 0; number < count; number++) {
+            awa.healthCheck("check-" + number, () -> HealthResult.UP);
+        }
         return "";
     }
 

@@ -43,6 +43,8 @@ public enum BenchmarkType {
     TASKS,
     /** The start of a Spring Boot application. */
     SPRING,
+    /** Detection of failures in a Spring Boot application, and the cost of health checks. */
+    HEALTH,
     /** Failover between three services after a crash of the leader. */
     LEAD,
     /** Failover between three services when the leader hangs or is isolated from the network. */
@@ -103,7 +105,8 @@ public enum BenchmarkType {
 
     /** Returns whether the benchmark is repeated for a baseline. The others repeat such a comparison, or need this source tree. */
     public boolean isComparedWithBaseline() {
-        return !EnumSet.of(LEASES, QUOTA, TASKS, SPRING, SIMULATED, JMH, SNMP).contains(this);
+        return !EnumSet.of(LEASES, QUOTA, TASKS, SPRING, HEALTH, SIMULATED, JMH, SNMP)
+                .contains(this);
     }
 
     public String optionValue() {

@@ -32,6 +32,7 @@ public final class Prerequisites {
             case KILL, HANG, JOIN, KV, LEAD, STALL, LEASES -> Stream.of("etcd");
             case DATABASE, WAL, JOBS, LOCKS, THROTTLED, STARVED -> Stream.of("postgresql");
             case SPRING -> Stream.of("postgresql", "spring");
+            case HEALTH -> Stream.of("health");
             case CHECKS, LARGE -> Stream.of("serf");
             case SIMULATED -> Stream.of("simulator");
             case SNMP -> Stream.of("snmp");

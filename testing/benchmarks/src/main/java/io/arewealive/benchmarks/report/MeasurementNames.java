@@ -77,6 +77,14 @@ public final class MeasurementNames {
             "start of a Spring Boot application with JPA, CPU of the main thread";
     public static final String WITH_CLASS_ARCHIVE = ", with class data sharing";
     public static final String SPRING_JOINED = "start of a Spring Boot application with JPA, until its node has joined";
+    public static final String HEALTH_CRASH = "Spring Boot instance killed, visible elsewhere";
+    public static final String HEALTH_HANG = "Spring Boot instance hangs, visible elsewhere";
+    public static final String HEALTH_FAILED_CHECK = "health indicator down, visible elsewhere";
+    public static final String HEALTH_PUSHED_RESULT = "health result pushed, visible elsewhere";
+    public static final String HEALTH_MEMORY = "three monitored Spring Boot instances, total resident memory";
+    public static final String HEALTH_CHECK_CPU = "idle embedded node, CPU time a minute of AWA's threads";
+    public static final String ADMIN_TUNED = "Spring Boot Admin tuned";
+    public static final String WITHOUT_CHECKS = "without checks";
     public static final String FLOOR = "floor";
     public static final String CLUSTER_FORMATION = "from the last start until all show all Online";
     public static final String CLUSTER_FALSE_ALARMS = "losses that the first server showed during the starts";

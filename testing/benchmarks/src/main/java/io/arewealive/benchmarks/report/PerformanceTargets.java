@@ -23,6 +23,10 @@ final class PerformanceTargets {
             case MeasurementNames.STATUS -> List.of(peer(1, MeasurementNames.FLOOR, MeasurementNames.RESTART));
             case MeasurementNames.CHECK_AWA -> List.of(figure(0.4, MeasurementNames.STATUS));
             case MeasurementNames.SPRING_START -> List.of(bestPeer(1.12));
+            case MeasurementNames.HEALTH_CRASH, MeasurementNames.HEALTH_PUSHED_RESULT ->
+                List.of(peer(0.1, MeasurementNames.ADMIN_TUNED));
+            case MeasurementNames.HEALTH_HANG -> List.of(peer(0.5, MeasurementNames.ADMIN_TUNED));
+            case MeasurementNames.HEALTH_CHECK_CPU -> List.of(peer(1.1, MeasurementNames.WITHOUT_CHECKS));
             case MeasurementNames.UPDATE_ON_3_VOTERS -> List.of(figure(2, MeasurementNames.UPDATE_ACKNOWLEDGED));
             case MeasurementNames.UPDATE_ON_8_NODES -> List.of(figure(3, MeasurementNames.UPDATE_ON_3_VOTERS));
             case MeasurementNames.CRASH_NEW_LEADER -> List.of(peer(1.3, "etcd tuned"));
