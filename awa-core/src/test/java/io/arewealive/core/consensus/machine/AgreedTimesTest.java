@@ -10,6 +10,9 @@ import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -107,6 +110,40 @@ class AgreedTimesTest {
         assertSameTimes(1, 2, 3);
         assertFalse(statusOf(1, 3).since().isBefore(up));
         assertTrue(statusOf(3, 1).since().isBefore(down), "the viewer's own start changes nothing");
+    }
+
+    @Test
+    void restartedNodeShowsTheLossThatTheClusterHasRecorded() {
+        startThree();
+        cluster.kill(3);
+        cluster.run(SOON);
+        cluster.kill(1);
+        cluster.boot(cluster.host(1));
+        cluster.settle(SOON, 1, 2);
+        cluster.run(Duration.ofSeconds(2));
+
+        assertEquals(NodeState.OFFLINE, statusOf(1, 3).state());
+        assertEquals(statusOf(2, 3).reason(), statusOf(1, 3).reason());
+        assertSameTimes(1, 2);
+        Problem worst = cluster.host(1).snapshot().status().problems().get(0);
+        assertEquals(ProblemCode.NODE_OFFLINE, worst.code());
+        assertEquals(Severity.CRITICAL, worst.severity());
+
+        cluster.boot(cluster.host(3));
+        awaitState(1, 3, NodeState.ONLINE);
+    }
+
+    @Test
+    void nodeThatRestartsWithoutQuorumDoesNotTrustAnOldRecord() {
+        startThree();
+        cluster.kill(3);
+        cluster.run(SOON);
+        cluster.kill(2);
+        cluster.kill(1);
+        cluster.boot(cluster.host(1));
+        cluster.run(SOON);
+
+        assertEquals(NodeState.UNKNOWN, statusOf(1, 3).state());
     }
 
     @Test

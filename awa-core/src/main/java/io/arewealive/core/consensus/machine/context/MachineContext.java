@@ -8,6 +8,7 @@ import io.arewealive.core.consensus.raft.Epoch;
 import io.arewealive.core.consensus.raft.RaftRole;
 import io.arewealive.core.consensus.raft.RaftView;
 import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.Effect;
 import io.arewealive.core.consensus.step.Freshness;
@@ -292,6 +293,19 @@ public final class MachineContext {
         return state.nodeCondition(id)
                 .filter(condition -> condition.state() == NodeState.ONLINE)
                 .isPresent();
+    }
+
+    /**
+     * Returns the log's record of a node that is offline or has left, if this node has no observation of its own.
+     * Returns empty until this node has caught up, because an older record may be outdated.
+     */
+    public Optional<NodeCondition> recordedAbsence(NodeId id) {
+        boolean isUnheard = liveness.peer(id)
+                .filter(peer -> peer.state() == NodeState.UNKNOWN)
+                .isPresent();
+        return isUnheard && member.isCaughtUp()
+                ? state.nodeCondition(id).filter(condition -> condition.state() != NodeState.ONLINE)
+                : Optional.empty();
     }
 
     /**

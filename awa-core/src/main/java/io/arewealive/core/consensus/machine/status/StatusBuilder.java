@@ -161,7 +161,9 @@ public final class StatusBuilder {
     private NodeStatus statusOf(Node node, long highest) {
         NodeId id = node.id();
         Optional<Peer> peer = context.liveness().peer(id);
-        NodeState state = peer.map(Peer::state).orElse(NodeState.UNKNOWN);
+        Optional<NodeCondition> adopted = context.recordedAbsence(id);
+        NodeState state =
+                adopted.map(NodeCondition::state).or(() -> peer.map(Peer::state)).orElse(NodeState.UNKNOWN);
         Optional<NodeFacts> facts = context.peers().factsOf(id);
         boolean isDistant = !context.liveness().isMonitored(id);
         Optional<RoundTrip> reach = peer.filter(Peer::isExpected)
@@ -200,7 +202,7 @@ public final class StatusBuilder {
                         .or(() -> recordedProtocol(id, state))
                         .map(Integer::longValue)),
                 context.maintenance(id),
-                withFlapping(id, reason(node, state, peer, facts)),
+                withFlapping(id, adopted.map(NodeCondition::reason).orElseGet(() -> reason(node, state, peer, facts))),
                 facts.flatMap(each -> each.platform().java()),
                 source.map(each -> context.nameOf(each.node())),
                 source.flatMap(Source::time),
