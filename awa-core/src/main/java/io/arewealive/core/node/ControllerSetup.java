@@ -77,7 +77,7 @@ final class ControllerSetup {
                 exec,
                 events,
                 requests,
-                statusAssembler::status,
+                statusAssembler::statusOfMembers,
                 data.path(),
                 env.calls().startup(),
                 new LeaseTimes(config),

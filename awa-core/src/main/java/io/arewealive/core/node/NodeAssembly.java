@@ -163,7 +163,7 @@ final class NodeAssembly {
                 controllers.checks(),
                 controllers.failover().jobs(),
                 new CommandDispatcher.CommandContext(
-                        statusAssembler::status,
+                        statusAssembler::statusOfMembers,
                         () -> snapshots.latest().joined(),
                         running.records(),
                         requests,

@@ -164,6 +164,7 @@ public final class ScenarioNode {
                                 ProblemCode.NO_QUORUM, Severity.CRITICAL, "cluster", "no quorum", "start the others")));
         return new NodeSnapshot(
                 status,
+                List.of(),
                 null,
                 Map.of(),
                 true,

@@ -124,6 +124,7 @@ final class HolderSimulation extends World {
                     List.of());
             host.published = Optional.of(new NodeSnapshot(
                     status,
+                    List.of(),
                     null,
                     Map.of(),
                     !isCutOff,

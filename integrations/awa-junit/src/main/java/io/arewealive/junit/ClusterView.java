@@ -26,7 +26,8 @@ record ClusterView(Map<String, Awa> running, Network network) {
     boolean isFormed() {
         return isSettled()
                 && running.values().stream()
-                        .allMatch(awa -> awa.status().nodes().size() == running.size()
+                        .allMatch(awa -> awa.nodes().list().size() == running.size()
+                                && awa.status().summary().online() == running.size()
                                 && awa.status().voters().size() >= expectedVoters(awa)
                                 && !awa.log().status().joint());
     }

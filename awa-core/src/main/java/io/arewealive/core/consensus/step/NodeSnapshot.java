@@ -6,6 +6,7 @@ import io.arewealive.event.Event;
 import io.arewealive.log.LogStatus;
 import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.NodeStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.Optional;
  * The state that the loop publishes to all other threads. Immutable, except for the view of the key-value store.
  *
  * @param status the cluster as observed by this node
+ * @param lostInstances the rows of the lost instances that the status reports, although they are no longer in the node
+ *     table. Only views may use them
  * @param table the node table
  * @param settings the cluster-wide settings that are not the default
  * @param joined whether this node is in the node table and up to date
@@ -30,6 +33,7 @@ import java.util.Optional;
  */
 public record NodeSnapshot(
         ClusterStatus status,
+        List<NodeStatus> lostInstances,
         TableView table,
         Map<String, String> settings,
         boolean joined,
@@ -63,6 +67,7 @@ public record NodeSnapshot(
 
     /** Copies the collections. */
     public NodeSnapshot {
+        lostInstances = List.copyOf(lostInstances);
         settings = Map.copyOf(settings);
         clusterEvents = List.copyOf(clusterEvents);
         packageHosts = Map.copyOf(packageHosts);

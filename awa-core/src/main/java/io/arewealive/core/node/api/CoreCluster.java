@@ -113,7 +113,7 @@ public class CoreCluster implements Cluster, OperatorAccess {
         return new RecordChanges(
                 sources.dispatch().records(),
                 commands,
-                this::status,
+                sources.statusAssembler()::statusOfMembers,
                 sources.dispatch().clock());
     }
 

@@ -4,6 +4,7 @@ import io.arewealive.core.alerts.ShownProblems;
 import io.arewealive.core.alerts.rules.AlertWriter;
 import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.controller.MajorityClock;
 import io.arewealive.core.failover.jobs.JobEntries;
 import io.arewealive.core.failover.jobs.JobProblems;
@@ -72,6 +73,7 @@ public final class StatusAssembler {
     private final VacantLeaderships vacancies;
     private final LostJobs lostJobs;
     private final PacedJobs pacedJobs = new PacedJobs();
+    private final LostInstanceRows lostRows = new LostInstanceRows();
     private final Supplier<Instant> wall;
     private final HeapCheck heap = HeapCheck.ofProcess();
     private final Map<String, List<Problem>> byInterface = new ConcurrentHashMap<>();
@@ -148,14 +150,21 @@ public final class StatusAssembler {
         byInterface.put(who, List.copyOf(problems));
     }
 
-    /** Returns the status according to the latest snapshot. */
+    /** Returns the status that views show according to the latest snapshot. It also lists the lost instances. */
     public ClusterStatus status() {
+        NodeSnapshot snapshot = snapshots.latest();
+        return lostRows.addTo(shown(snapshot.status(), ofAge()), snapshot.lostInstances());
+    }
+
+    /** Like {@link #status}, but lists only the nodes in the node table. Use it for all decisions. */
+    public ClusterStatus statusOfMembers() {
         return shown(snapshots.latest().status(), ofAge());
     }
 
     /** Completes a status that the loop has just returned. */
     public ClusterStatus assemble(ClusterStatus answered) {
-        return shown(answered, new ArrayList<>());
+        return lostRows.addTo(
+                shown(answered, new ArrayList<>()), snapshots.latest().lostInstances());
     }
 
     /**

@@ -2,12 +2,18 @@ package io.arewealive.core.consensus.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.arewealive.core.base.thread.Threads;
 import io.arewealive.core.base.values.Units;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.state.Command;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.step.Input;
+import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.node.api.StatusAssembler;
+import io.arewealive.core.node.api.StatusAssemblerTest;
+import io.arewealive.core.runtime.publish.SnapshotHolder;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.core.simulation.SimDatabase;
 import io.arewealive.core.simulation.SimHost;
@@ -15,7 +21,10 @@ import io.arewealive.internal.LossDismissal;
 import io.arewealive.node.Lifetime;
 import io.arewealive.node.Node;
 import io.arewealive.node.Votes;
+import io.arewealive.status.ClusterStatus;
+import io.arewealive.status.Health;
 import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,6 +128,51 @@ class LostInstancesTest {
         cluster.run(ROW_DELETED);
 
         assertEquals(2, cluster.host(1).snapshot().status().nodes().size());
+    }
+
+    @Test
+    @Tag("slow")
+    void lostInstanceIsListedAsLongAsItsProblemIsOpen() {
+        play("+1 +2 +3 !3");
+        NodeStatus offline = shown(1).nodes().get(2);
+        cluster.run(ROW_DELETED);
+
+        for (int viewer = 1; viewer <= 2; viewer++) {
+            assertEquals(List.of("n1 online", "n2 online", "n3 offline"), states(shown(viewer)));
+            NodeStatus lost = shown(viewer).nodes().get(2);
+            assertEquals(
+                    List.of(offline.id(), offline.address(), offline.since(), offline.reason()),
+                    List.of(lost.id(), lost.address(), lost.since(), lost.reason()));
+        }
+        StatusAssembler assembler = assembler(1);
+        assertSame(assembler.status(), assembler.status());
+        assertEquals(List.of("n1 online", "n2 online"), states(assembler.statusOfMembers()));
+        assertEquals(List.of("n1 online", "n2 online"), states(assembler.forAlerts()));
+
+        play("+4");
+        assertEquals(List.of("n1 online", "n2 online", "n4 online"), states(shown(1)));
+    }
+
+    @Test
+    @Tag("slow")
+    void restartedInstanceIsListedOnceAndTheOtherLossRemains() {
+        play("+1 +2 +3 !2 20s !3 20s ^3 10s");
+
+        assertEquals(List.of("n1 online", "n2 offline", "n3 online"), states(shown(1)));
+        assertEquals("instance-lost n2", warnings(cluster.host(1)));
+    }
+
+    @Test
+    @Tag("slow")
+    void windowOfTheClusterAlsoCoversTheRowOfALostInstance() {
+        play("+1 +2 !2 20s");
+        assertEquals(Health.WARNING, Health.of(shown(1)));
+
+        submit(new Command.BeginMaintenance(Optional.empty(), 3_600_000, ""));
+        cluster.run(SOON);
+
+        assertEquals(List.of("n1 online", "n2 offline"), states(shown(1)));
+        assertEquals(Health.OK, Health.of(shown(1)));
     }
 
     @Test
@@ -240,5 +294,22 @@ class LostInstancesTest {
                 .filter(problem -> problem.severity() != Severity.INFO)
                 .map(problem -> problem.code().word() + " " + problem.subject())
                 .collect(Collectors.joining("; "));
+    }
+
+    private ClusterStatus shown(int viewer) {
+        return assembler(viewer).status();
+    }
+
+    private StatusAssembler assembler(int viewer) {
+        NodeSnapshot snapshot = cluster.host(viewer).snapshot();
+        return StatusAssemblerTest.assembler(
+                new SnapshotHolder(snapshot, snapshot::publishedNanos, unused -> {}),
+                new Threads("n" + viewer, snapshot::publishedNanos));
+    }
+
+    private static List<String> states(ClusterStatus status) {
+        return status.nodes().stream()
+                .map(node -> node.name() + " " + node.state().word())
+                .toList();
     }
 }

@@ -36,6 +36,7 @@ class LeaseLossesTest {
         this.root = root;
         Supplier<NodeSnapshot> node = () -> new NodeSnapshot(
                 cluster.snapshot().status(),
+                List.of(),
                 null,
                 Map.of(),
                 true,

@@ -161,6 +161,7 @@ abstract class LocksFixture {
     private NodeSnapshot node() {
         return new NodeSnapshot(
                 Statuses.cluster(List.of(ROWS.get(otherNode)), hasQuorum, hasQuorum),
+                List.of(),
                 null,
                 Map.of(),
                 true,

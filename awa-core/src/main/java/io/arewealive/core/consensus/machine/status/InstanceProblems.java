@@ -32,6 +32,7 @@ final class InstanceProblems {
     private static final int MAX_NAMED = 5;
 
     private final MachineContext context;
+    private final LostRows lostRows;
     private LostInstances lost = new LostInstances(List.of(), 0);
     private Basis evaluated = new Basis(ChangeHash.EMPTY, 0, List.of(), 0);
 
@@ -50,6 +51,7 @@ final class InstanceProblems {
 
     InstanceProblems(MachineContext context) {
         this.context = context;
+        this.lostRows = new LostRows(context);
     }
 
     /**
@@ -72,6 +74,13 @@ final class InstanceProblems {
         if (running < minimum && context.raft().quorum()) {
             found.add(tooFew(running, minimum, nodes));
         }
+    }
+
+    /** Returns the rows of the lost instances that {@link #addTo} has last reported. */
+    List<NodeStatus> lostRows() {
+        return context.member().isCaughtUp()
+                ? lostRows.of(lost.unreplaced(Instant.ofEpochMilli(context.wallMillis())))
+                : List.of();
     }
 
     private void update(List<NodeStatus> nodes) {

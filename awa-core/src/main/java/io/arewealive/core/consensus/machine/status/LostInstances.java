@@ -95,8 +95,13 @@ final class LostInstances {
         spare.removeIf(each -> !isRecent(each, arrival.time()));
         lost.removeIf(each -> !isRecent(each, arrival.time()));
         stopped.removeIf(each -> each.time().plus(OVERLAP).isBefore(arrival.time()));
-        Turnover loss = lost.poll();
+        // A restarted instance replaces itself, so that a running instance is not reported as lost.
+        Turnover loss = lost.stream()
+                .filter(each -> each.name().equals(arrival.name()))
+                .findFirst()
+                .orElse(lost.peek());
         if (loss != null) {
+            lost.remove(loss);
             lossByReplacement.put(arrival.node(), loss);
         } else if (stopped.poll() == null) {
             spare.add(arrival);

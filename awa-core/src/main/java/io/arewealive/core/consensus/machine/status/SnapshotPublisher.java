@@ -23,6 +23,7 @@ public final class SnapshotPublisher implements MachinePart {
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final MachineContext context;
+    private final StatusBuilder statusBuilder;
     private final StatusRows rows;
     private final LeaseChoice leaseChoice;
     private long publishedNanos;
@@ -30,6 +31,7 @@ public final class SnapshotPublisher implements MachinePart {
     public SnapshotPublisher(MachineContext context, StatusBuilder statusBuilder, LeaseChoice leaseChoice) {
         this.leaseChoice = leaseChoice;
         this.context = context;
+        this.statusBuilder = statusBuilder;
         this.rows = new StatusRows(context, statusBuilder);
         this.publishedNanos = context.nanos() - MAX_AGE_NANOS;
     }
@@ -53,6 +55,7 @@ public final class SnapshotPublisher implements MachinePart {
         boolean joined = context.isSynced() && context.isInTable() && leaseChoice.hasChosen();
         return new NodeSnapshot(
                 status,
+                statusBuilder.lostRows(),
                 context.state().table().view(),
                 context.state().replicatedSettings().values(),
                 joined,

@@ -129,6 +129,11 @@ public final class StatusBuilder {
                         .with(Section.HEALTH_CHECKS, health.latest().rows()));
     }
 
+    /** Returns the rows of the instances that the latest status reports as lost. */
+    List<NodeStatus> lostRows() {
+        return problems.lostRows();
+    }
+
     private NodeStatus ownStatus(Node node, long highest) {
         long version = context.state().table().version();
         boolean paused = context.clock().recentPauseNanos()

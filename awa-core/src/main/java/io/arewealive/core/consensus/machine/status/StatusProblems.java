@@ -131,6 +131,10 @@ public final class StatusProblems {
         return found;
     }
 
+    List<NodeStatus> lostRows() {
+        return instanceProblems.lostRows();
+    }
+
     private void addLocalProblems(List<Problem> found) {
         addDiskProblems(found);
         replication
