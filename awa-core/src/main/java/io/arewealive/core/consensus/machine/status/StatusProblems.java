@@ -15,6 +15,7 @@ import io.arewealive.core.consensus.machine.replication.DatabaseUpdates;
 import io.arewealive.core.consensus.machine.replication.Replication;
 import io.arewealive.core.consensus.machine.ring.OverloadBackoff;
 import io.arewealive.core.consensus.state.Flapping;
+import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.step.DiskState;
 import io.arewealive.core.consensus.step.NodeFacts;
@@ -225,14 +226,7 @@ public final class StatusProblems {
             return;
         }
         if (!early && joinStatus.isAlone() && expectsOthers()) {
-            found.add(ownMismatch()
-                    .orElseGet(() -> new Problem(
-                            ProblemCode.NODE_ISOLATED,
-                            Severity.WARNING,
-                            "network",
-                            "this node is alone: no known peer address responds",
-                            "start the other nodes, or check the network between them and "
-                                    + context.setup().self().address())));
+            ownMismatch().or(this::isolation).ifPresent(found::add);
         }
         if (!quorum.isPresent() && !early) {
             found.add(
@@ -294,6 +288,36 @@ public final class StatusProblems {
             return false;
         }
         return !context.setup().join().isEmpty() || peers.stream().anyMatch(this::isExpected);
+    }
+
+    /**
+     * Returns a problem if the network may be the reason why this node is alone. That is not assumed if the other nodes
+     * are known to have stopped, or if this node has a quorum: the rows of the absent nodes then tell what is wrong.
+     */
+    private Optional<Problem> isolation() {
+        boolean hasNeverMetOthers = context.state().table().version() <= 1;
+        boolean mayBePartitioned = !quorum.isPresent()
+                && context.liveness().peers().stream().anyMatch(peer -> isExpected(peer) && !hasStopped(peer));
+        if (!hasNeverMetOthers && !mayBePartitioned) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                ProblemCode.NODE_ISOLATED,
+                Severity.WARNING,
+                "network",
+                "this node is alone: no known peer address responds",
+                "start the other nodes, or check the network between them and "
+                        + context.setup().self().address()));
+    }
+
+    private boolean hasStopped(Peer peer) {
+        Optional<NodeCondition> recorded = context.recordedAbsence(peer.id());
+        if (recorded.filter(condition -> condition.state() == NodeState.LEFT).isPresent()) {
+            return true;
+        }
+        OfflineReason reason =
+                OfflineReason.of(recorded.map(NodeCondition::reason).orElse(peer.reason()));
+        return reason == OfflineReason.PROCESS_ENDED || reason == OfflineReason.DID_NOT_RETURN;
     }
 
     /** Returns a problem if this node is isolated and its own keys or cluster name are probably wrong. */
