@@ -7,7 +7,9 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Derives the outages of one node from the events. */
 final class NodeTimeline {
@@ -19,6 +21,9 @@ final class NodeTimeline {
     private final Span window;
     private final List<Span> unknown;
     private final List<Outage> outages = new ArrayList<>();
+    /** The observed times of the losses that the leader could record only later, by their recorded times. */
+    private final Map<Instant, Instant> observedLosses = new HashMap<>();
+
     private Instant begin;
     private Instant at;
     private String state = "";
@@ -43,6 +48,7 @@ final class NodeTimeline {
      * @param events the events of this node, and of deleted nodes with the same name
      */
     NodeHistory of(List<Event> events) {
+        events.forEach(this::noteObservedLoss);
         events.forEach(this::follow);
         end();
         Span whole = new Span(begin, window.to());
@@ -57,6 +63,18 @@ final class NodeTimeline {
                 availability.unknown(),
                 outages,
                 unknown);
+    }
+
+    private void noteObservedLoss(Event event) {
+        EventTimes.detail(event, EventTimes.LOSS_RECORDED)
+                .ifPresent(recorded -> EventTimes.detail(event, EventTimes.LOSS_OBSERVED)
+                        .ifPresent(observed -> observedLosses.put(recorded, observed)));
+    }
+
+    /** Returns the start of the absence that an event reports. */
+    private Instant away(Event event) {
+        Instant recorded = EventTimes.detail(event, "away").orElse(event.time());
+        return observedLosses.getOrDefault(recorded, recorded);
     }
 
     private void follow(Event event) {
@@ -83,10 +101,7 @@ final class NodeTimeline {
         String turnover = event.details().getOrDefault("turnover", "");
         if (turnover.equals("LOST")) {
             state = state.isEmpty() ? ONLINE : state;
-            down(
-                    NodeState.OFFLINE.word(),
-                    EventTimes.detail(event, "away").orElse(event.time()),
-                    event.details().getOrDefault("reason", ""));
+            down(NodeState.OFFLINE.word(), away(event), event.details().getOrDefault("reason", ""));
         } else if (!turnover.isEmpty() && state.equals(NodeState.LEFT.word())) {
             state = UNKNOWN; // the node left in a deployment or scale-down, which is not an outage
             at = downSince;
@@ -103,7 +118,7 @@ final class NodeTimeline {
     private void stateChanged(Event event) {
         String to = event.details().getOrDefault("to", "");
         String from = event.details().getOrDefault("from", "");
-        Instant away = EventTimes.detail(event, "away").orElse(event.time());
+        Instant away = away(event);
         if (state.isEmpty()) {
             begins(from, away);
         }

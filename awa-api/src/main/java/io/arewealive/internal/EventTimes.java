@@ -16,6 +16,12 @@ import java.util.stream.Stream;
  */
 public final class EventTimes {
 
+    /** The detail with the time at which the leader recorded a loss that had occurred while there was no quorum. */
+    public static final String LOSS_RECORDED = "lossRecorded";
+
+    /** The detail with the time at which a surviving node had observed that loss. */
+    public static final String LOSS_OBSERVED = "lossObserved";
+
     private EventTimes() {}
 
     /** Returns the time in a detail, or empty if the detail is missing or is not a time. */

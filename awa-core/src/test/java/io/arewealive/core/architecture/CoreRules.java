@@ -287,6 +287,7 @@ record CoreRules(String root) {
                                         "ActionEvents",
                                         "JobEvents",
                                         "LeadershipCommands",
+                                        "LossReports",
                                         "PackageEvents",
                                         "PresenceEvents",
                                         "ServiceEvents",

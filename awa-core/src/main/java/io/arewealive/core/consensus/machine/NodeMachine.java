@@ -21,6 +21,7 @@ import io.arewealive.core.consensus.machine.membership.Admission;
 import io.arewealive.core.consensus.machine.membership.AlertTimers;
 import io.arewealive.core.consensus.machine.membership.GracefulLeave;
 import io.arewealive.core.consensus.machine.membership.LeaderDuties;
+import io.arewealive.core.consensus.machine.membership.LossReports;
 import io.arewealive.core.consensus.machine.membership.OwnRowUpdates;
 import io.arewealive.core.consensus.machine.membership.StaleVoters;
 import io.arewealive.core.consensus.machine.membership.TwoNodeQuorum;
@@ -103,6 +104,7 @@ public final class NodeMachine {
     private final TreeRouting routing;
     private final AlertTimers alertTimers;
     private final OwnRowUpdates ownRowUpdates;
+    private final LossReports lossReports;
     private final Replication replication;
     private final LinearReads linearReads;
     private final LeaseExpiry leaseExpiry;
@@ -144,6 +146,7 @@ public final class NodeMachine {
         this.databaseUpdates = new DatabaseUpdates(context);
         this.epochs = new Epochs(context);
         this.ownRowUpdates = new OwnRowUpdates(context, submissions);
+        this.lossReports = new LossReports(context, submissions);
         this.presence = new NodePresence(context, statusPolling, duties::runSoon);
         this.descriptions = new DescriptionExchange(context);
         this.routing = new TreeRouting(context);
@@ -253,6 +256,7 @@ public final class NodeMachine {
         search.tick();
         admission.tick();
         ownRowUpdates.tick();
+        lossReports.tick();
         gracefulLeave.tick();
         leaseExpiry.tick();
         keepAlives.tick();

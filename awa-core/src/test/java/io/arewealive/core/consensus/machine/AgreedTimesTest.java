@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.arewealive.core.consensus.step.NodeSnapshot;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
 import io.arewealive.event.EventType;
+import io.arewealive.history.History;
+import io.arewealive.history.Outage;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
@@ -182,6 +185,58 @@ class AgreedTimesTest {
 
         assertTrue(cluster.host(viewer).snapshot().status().quorum());
         assertEquals(lost, statusOf(viewer, leader).since());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    @Tag("slow")
+    void allNodesAndTheHistoryUseTheTimeThatTheSurvivorHasObserved(int survivor) {
+        startThree();
+        int dead = 1 + survivor % 3;
+        int other = 1 + dead % 3;
+        cluster.kill(other);
+        cluster.run(SOON);
+        cluster.kill(dead);
+        cluster.run(Duration.ofSeconds(40));
+        Instant lost = statusOf(survivor, dead).since();
+
+        cluster.boot(cluster.host(other));
+        cluster.run(Duration.ofSeconds(20));
+        assertEquals(lost, statusOf(other, dead).since());
+        assertSameTimes(survivor, other);
+
+        cluster.boot(cluster.host(dead));
+        cluster.run(SOON);
+        NodeSnapshot seen = cluster.host(other).snapshot();
+        List<Outage> outages = History.of(
+                        Instant.EPOCH,
+                        seen.status().takenAt(),
+                        seen.clusterEvents(),
+                        List.of(statusOf(other, dead)),
+                        Optional.empty())
+                .nodes()
+                .get(0)
+                .outages();
+        assertEquals(lost, outages.get(outages.size() - 1).span().from());
+    }
+
+    @Test
+    @Tag("slow")
+    void partitionedNodeDoesNotBackdateALaterLoss() {
+        startThree();
+        cluster.start(4, false);
+        cluster.settle(SOON, 1, 2, 3, 4);
+        cluster.network.cut(4, 1);
+        cluster.network.cut(4, 2);
+        cluster.network.cut(4, 3);
+        cluster.run(Duration.ofSeconds(30));
+        Instant down = Instant.ofEpochMilli(cluster.now().wallMillis());
+        cluster.kill(3);
+        cluster.network.heal();
+        cluster.run(Duration.ofSeconds(20));
+
+        assertFalse(statusOf(1, 3).since().isBefore(down));
+        assertSameTimes(1, 2, 4);
     }
 
     @Test

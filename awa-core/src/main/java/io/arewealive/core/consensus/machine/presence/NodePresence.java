@@ -57,7 +57,6 @@ public final class NodePresence implements MachinePart {
     private final Set<NodeId> changedWithoutQuorum = new HashSet<>();
     private final DepartedNodes departedNodes = new DepartedNodes();
     private Consumer<Transition> observationListener = transition -> {};
-    private long quorumSinceMillis = Long.MAX_VALUE;
     private long transitionCount;
     private long membershipChangeCount;
 
@@ -112,14 +111,6 @@ public final class NodePresence implements MachinePart {
      */
     public boolean hasChangedWithoutQuorum(NodeId node) {
         return changedWithoutQuorum.contains(node);
-    }
-
-    /**
-     * Returns the wall-clock time since which this node has had a quorum without interruption; {@code Long.MAX_VALUE}
-     * if it has no quorum.
-     */
-    public long quorumSinceMillis() {
-        return quorumSinceMillis;
     }
 
     /** Sets the listener for the state changes that this node observes itself. */
@@ -232,9 +223,6 @@ public final class NodePresence implements MachinePart {
     public void updateCaughtUp() {
         if (context.raft().quorum()) {
             changedWithoutQuorum.clear();
-            quorumSinceMillis = Math.min(quorumSinceMillis, context.wallMillis());
-        } else {
-            quorumSinceMillis = Long.MAX_VALUE;
         }
         if (context.member().isCaughtUp()) {
             if (context.raft().quorum()) {

@@ -2,6 +2,7 @@ package io.arewealive.core.consensus.machine.status;
 
 import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.state.ClusterState;
+import io.arewealive.core.consensus.state.LossTimes;
 import io.arewealive.core.consensus.state.OfflineReason;
 import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.state.Turnover;
@@ -64,7 +65,7 @@ final class InstanceProblems {
         }
         update(nodes);
         Instant now = Instant.ofEpochMilli(context.wallMillis());
-        lost.unreplaced(now).forEach(each -> found.add(unreplaced(each)));
+        unreplacedLosses().forEach(each -> found.add(unreplaced(each)));
         Optional<Turnover> lastCrash = lost.lastCrash();
         if (lastCrash.isPresent() && lost.crashes().areTooMany(now)) {
             found.add(crashing(lost.crashes(), lastCrash.get()));
@@ -78,9 +79,17 @@ final class InstanceProblems {
 
     /** Returns the rows of the lost instances that {@link #addTo} has last reported. */
     List<NodeStatus> lostRows() {
-        return context.member().isCaughtUp()
-                ? lostRows.of(lost.unreplaced(Instant.ofEpochMilli(context.wallMillis())))
-                : List.of();
+        return context.member().isCaughtUp() ? lostRows.of(unreplacedLosses()) : List.of();
+    }
+
+    private List<Turnover> unreplacedLosses() {
+        return lost.unreplaced(Instant.ofEpochMilli(context.wallMillis())).stream()
+                .map(loss -> LossTimes.of(context.state())
+                        .observed(loss.node(), loss.time().toEpochMilli())
+                        .map(time ->
+                                new Turnover(loss.event(), loss.kind(), loss.node(), loss.name(), time, loss.reason()))
+                        .orElse(loss))
+                .toList();
     }
 
     private void update(List<NodeStatus> nodes) {

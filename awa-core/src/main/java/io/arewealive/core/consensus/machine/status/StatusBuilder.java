@@ -11,6 +11,7 @@ import io.arewealive.core.consensus.machine.presence.DescriptionExchange;
 import io.arewealive.core.consensus.machine.presence.NodePresence;
 import io.arewealive.core.consensus.machine.ring.LargeClusterMonitoring;
 import io.arewealive.core.consensus.machine.ring.ObservationRelay;
+import io.arewealive.core.consensus.state.LossTimes;
 import io.arewealive.core.consensus.state.NodeConditions.NodeCondition;
 import io.arewealive.core.consensus.step.NodeFacts;
 import io.arewealive.core.consensus.step.Platform;
@@ -32,12 +33,6 @@ import java.util.Set;
 
 /** Builds the cluster status as observed by this node. Called from the node's loop only. */
 public final class StatusBuilder {
-
-    /**
-     * The tolerance for comparing a timestamp with the time at which the quorum returned. It covers the time that the
-     * nodes need to learn of the quorum, and small clock offsets.
-     */
-    private static final long ELECTION_MILLIS = 2_000;
 
     private final MachineContext context;
     private final Quorum quorum;
@@ -257,19 +252,16 @@ public final class StatusBuilder {
 
     /**
      * Like {@link #since}, except for a loss that occurred while the cluster had no quorum. The cluster could record
-     * such a loss only after it regained its quorum, so this method returns the time at which this node observed the
-     * loss.
+     * such a loss only after it regained its quorum, so this method returns the time that a survivor has reported.
      */
     private Instant sinceOfPeer(NodeId id, NodeState state, Optional<Peer> peer) {
         long sawMillis = peer.map(Peer::sinceMillis).orElse(startedMillis);
         Instant agreed = since(id, state, sawMillis);
-        long regainedMillis = presence.quorumSinceMillis();
-        boolean hasSeenLoss = state == NodeState.OFFLINE
-                && peer.filter(each -> each.state() == state && each.lastHeartbeatMillis() > 0)
-                        .isPresent();
-        boolean wasRecordedLate = sawMillis < regainedMillis - ELECTION_MILLIS
-                && agreed.toEpochMilli() >= regainedMillis - ELECTION_MILLIS;
-        return hasSeenLoss && wasRecordedLate ? Instant.ofEpochMilli(sawMillis) : agreed;
+        return state == NodeState.OFFLINE
+                ? LossTimes.of(context.state())
+                        .observed(id, agreed.toEpochMilli())
+                        .orElse(agreed)
+                : agreed;
     }
 
     private String withFlapping(NodeId id, String reason) {
