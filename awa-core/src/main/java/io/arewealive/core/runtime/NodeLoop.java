@@ -26,6 +26,7 @@ public final class NodeLoop implements AutoCloseable {
     private final Consumer<Effect> effects;
     private final Supplier<Now> clock;
     private final Thread thread;
+    private final StepDelay delay = new StepDelay();
     private volatile boolean stopping;
 
     /**
@@ -69,8 +70,7 @@ public final class NodeLoop implements AutoCloseable {
 
     private void step(List<Input> inputs, long deadline) {
         Now now = clock.get();
-        long late = deadline == 0 ? 0 : Math.max(0, now.nanos() - deadline);
-        machine.step(inputs, now, late).forEach(effects);
+        machine.step(inputs, now, delay.ofStep(now.nanos(), deadline)).forEach(effects);
     }
 
     /** Stops the thread; inputs in the mailbox are lost. Idempotent. */
