@@ -2,6 +2,9 @@ package io.arewealive;
 
 import io.arewealive.ask.Questions;
 import io.arewealive.ask.Requests;
+import io.arewealive.command.NotDoneException;
+import io.arewealive.command.Outcome;
+import io.arewealive.command.Refusal;
 import io.arewealive.event.AwaListener;
 import io.arewealive.event.EventStream;
 import io.arewealive.failover.ClusterLock;
@@ -20,6 +23,7 @@ import io.arewealive.health.HealthOptions;
 import io.arewealive.health.HealthReporter;
 import io.arewealive.heartbeat.Heartbeat;
 import io.arewealive.heartbeat.Monitoring;
+import io.arewealive.maintenance.Maintenance;
 import io.arewealive.node.NodeId;
 import io.arewealive.part.Registration;
 import io.arewealive.status.LocalState;
@@ -161,6 +165,43 @@ public interface Awa extends Cluster, AutoCloseable {
      * @return removes the listener when closed
      */
     Registration addPeerListener(PeerListener listener);
+
+    /**
+     * Drains this node: starts a {@linkplain Maintenance maintenance window} for it, or replaces its window. The node
+     * is not ready and raises no alerts until the window expires or {@link #endDrain} is called. The window outlasts a
+     * pause or a crash. Closing an ephemeral node ends the window.
+     *
+     * <pre>{@code
+     * awa.drain(Duration.ofMinutes(10), "heap dump");
+     * }</pre>
+     *
+     * @param time the duration, from {@link Maintenance#MIN_TIME} to {@link Maintenance#MAX_TIME}
+     * @param reason at most {@link Maintenance#MAX_REASON} characters; may be empty
+     * @throws NotDoneException if the cluster has not confirmed the window within five seconds, for example because it
+     *     has no quorum
+     */
+    default void drain(Duration time, String reason) {
+        Maintenance maintenance = maintenance();
+        maintenance
+                .begin(maintenance.newCommandId(), Optional.of(id()), time, reason, Duration.ofSeconds(5))
+                .orElseThrow();
+    }
+
+    /**
+     * Ends this node's own maintenance window. Does nothing if the node is not drained. A window of the whole cluster
+     * continues.
+     *
+     * @throws NotDoneException if the cluster has not confirmed the change within five seconds
+     */
+    default void endDrain() {
+        Maintenance maintenance = maintenance();
+        Outcome outcome = maintenance.end(maintenance.newCommandId(), Optional.of(id()), Duration.ofSeconds(5));
+        boolean hasOnlyClusterWindow = outcome.isRefused(Refusal.INVALID)
+                && status().nodes().stream().noneMatch(node -> node.id().equals(id()) && node.isDrained());
+        if (!hasOnlyClusterWindow) {
+            outcome.orElseThrow();
+        }
+    }
 
     /**
      * Schedules a job. Each scheduled run starts at most once, on one of the nodes that registered the job.

@@ -102,7 +102,7 @@ public final class MaintenanceGroup extends Group {
             super.done(server, done);
             if (isEphemeral()) {
                 shell().say(
-                                "The window ends earlier if this instance restarts cleanly while other instances run. To cover a deployment, use: awa maintenance on --all");
+                                "The window ends earlier if this instance stops cleanly. To cover a deployment, use: awa maintenance on --all");
             }
         }
     }
@@ -167,8 +167,8 @@ public final class MaintenanceGroup extends Group {
         }
 
         /**
-         * Returns true if the target is an ephemeral node. When such a node stops, its row in the node table is deleted
-         * together with its maintenance window.
+         * Returns true if the target is an ephemeral node. When such a node stops cleanly, its maintenance window
+         * ends.
          */
         boolean isEphemeral() {
             return isEphemeral;

@@ -380,6 +380,11 @@ public final class MachineContext {
         return state.failureDecisions().maintenances().of(id, wallMillis());
     }
 
+    /** Returns the maintenance window that drains a node, which excludes the window of the whole cluster. */
+    public Optional<MaintenanceWindow> ownWindow(NodeId id) {
+        return maintenance(id).filter(window -> !window.wholeCluster());
+    }
+
     public String nameOf(NodeId id) {
         boolean isNewHere = id.equals(self()) && state.table().find(id).isEmpty();
         return isNewHere ? setup.self().name() : state.nameOf(id);

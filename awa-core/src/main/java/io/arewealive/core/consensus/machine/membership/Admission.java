@@ -72,6 +72,7 @@ public final class Admission {
                             new Command.Edit(new TableEdit.Announce(self, join.replace()))),
                     new CommandClient.Joiner(from),
                     JOIN_TIMEOUT_NANOS);
+            new WindowInheritance(context, submissions).passTo(self);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.arewealive.core.consensus.machine.membership;
 
+import io.arewealive.command.CommandId;
 import io.arewealive.core.consensus.discovery.QuorumSetting;
 import io.arewealive.core.consensus.machine.commands.CommandClient;
 import io.arewealive.core.consensus.machine.commands.CommandSubmissions;
@@ -36,6 +37,8 @@ import java.util.Set;
  * <p>A node that does not vote also notifies the leader, and then waits for a heartbeat interval. The leader may just
  * have made the node a voter without the node knowing it.
  *
+ * <p>An ephemeral node first ends its own maintenance window, so that it is ready after a restart.
+ *
  * <p>The node leaves in any case when the timeout expires or when no other node can replace it.
  *
  * <p>Called from the node's loop only.
@@ -57,6 +60,7 @@ public final class GracefulLeave implements MachinePart {
     private boolean active;
     private Optional<NodeId> notifiedLeader = Optional.empty();
     private boolean done;
+    private Optional<CommandId> endOfWindow = Optional.empty();
 
     public GracefulLeave(MachineContext context, LeaderDuties duties, Quorum quorum, CommandSubmissions submissions) {
         this.context = context;
@@ -80,7 +84,29 @@ public final class GracefulLeave implements MachinePart {
         nextNanos = context.nanos();
         active = true;
         reportSurvival();
+        endOwnWindow(timeoutNanos / 2);
         context.member().beginLeaving();
+    }
+
+    private void endOwnWindow(long maxWaitNanos) {
+        if (context.setup().self().lifetime() == Lifetime.EPHEMERAL
+                && context.ownWindow(context.self()).isPresent()) {
+            endOfWindow = Optional.of(submit(new Command.EndMaintenance(Optional.of(context.self()))));
+            nextNanos = context.nanos() + maxWaitNanos;
+        }
+    }
+
+    /** Returns true while this node waits for the end of its window. No other node may be left to complete that write. */
+    private boolean awaitsEndOfWindow() {
+        if (endOfWindow.isEmpty()) {
+            return false;
+        }
+        if (submissions.isPending(endOfWindow.get()) && quorum.isReachable() && nextNanos - context.nanos() > 0) {
+            return true;
+        }
+        endOfWindow = Optional.empty();
+        nextNanos = context.nanos();
+        return false;
     }
 
     /**
@@ -97,20 +123,21 @@ public final class GracefulLeave implements MachinePart {
         Optional<ClusterEventDraft> event = new TurnoverHistory(
                         context.state().events().after(0))
                 .survivalOf(self, now.minusNanos(context.nanos() - startNanos), now);
-        if (event.isPresent()) {
-            submissions.submit(
-                    new Envelope(
-                            submissions.newCommandId(),
-                            context.wallMillis(),
-                            "node:" + self.name(),
-                            Command.WriteAndPublish.of(event.get())),
-                    new CommandClient.Own(),
-                    CommandSubmissions.OWN_TIMEOUT_NANOS);
-        }
+        event.map(Command.WriteAndPublish::of).ifPresent(this::submit);
+    }
+
+    private CommandId submit(Command command) {
+        CommandId id = submissions.newCommandId();
+        String author = "node:" + context.setup().self().name();
+        submissions.submit(
+                new Envelope(id, context.wallMillis(), author, command),
+                new CommandClient.Own(),
+                CommandSubmissions.OWN_TIMEOUT_NANOS);
+        return id;
     }
 
     public void tick() {
-        if (!active || done) {
+        if (!active || done || awaitsEndOfWindow()) {
             return;
         }
         boolean usesDatabase = context.raft().membership().usesDatabase();

@@ -30,6 +30,9 @@ final class NodeRecording {
             Duration.ofSeconds(10).toNanos();
     private static final long EPHEMERAL_RETENTION_NANOS = Duration.ofMinutes(10).toNanos();
 
+    /** The row of a drained node is deleted this long before its window expires, so that its exit counts as planned. */
+    private static final long BEFORE_WINDOW_END_MILLIS = 2_000;
+
     private final MachineContext context;
     private final CommandSubmissions submissions;
     private final FailureConfirmation confirmation;
@@ -123,7 +126,8 @@ final class NodeRecording {
 
     /**
      * Returns true if a node has left, is gone according to the discovery table, or has been offline for the retention
-     * time. This leader's monotonic clock measures the time, because wall clocks jump and differ between hosts.
+     * time. This leader's monotonic clock measures the time, because wall clocks jump and differ between hosts. An
+     * offline node is kept while it is drained, because its window would be deleted with its row.
      */
     private boolean isExpired(NodeId node, NodeCondition standing) {
         if (standing.state() != NodeState.OFFLINE) {
@@ -131,8 +135,15 @@ final class NodeRecording {
             return standing.state() == NodeState.LEFT;
         }
         long since = offlineSince.computeIfAbsent(node, first -> context.nanos());
-        return context.nanos() - since > EPHEMERAL_RETENTION_NANOS
+        boolean isGone = context.nanos() - since > EPHEMERAL_RETENTION_NANOS
                 || context.discovery().isGone(node);
+        return isGone && !staysDrained(node);
+    }
+
+    private boolean staysDrained(NodeId node) {
+        return context.ownWindow(node)
+                .filter(window -> window.until().toEpochMilli() - context.wallMillis() > BEFORE_WINDOW_END_MILLIS)
+                .isPresent();
     }
 
     private Optional<Command.FailureDecision> failureDecision(Node node) {

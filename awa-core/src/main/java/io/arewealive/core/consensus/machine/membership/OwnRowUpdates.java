@@ -70,6 +70,7 @@ public final class OwnRowUpdates {
                         new Command.Edit(new TableEdit.Announce(own, replaces))),
                 new CommandClient.Own(),
                 CommandSubmissions.OWN_TIMEOUT_NANOS);
+        new WindowInheritance(context, submissions).passTo(own);
     }
 
     /**
