@@ -28,6 +28,7 @@ import io.arewealive.core.storage.log.FileLog;
 import io.arewealive.core.storage.log.LastStart;
 import io.arewealive.core.storage.log.LogOptions;
 import io.arewealive.node.NodeId;
+import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
@@ -156,6 +157,11 @@ final class StartMode {
         }
     }
 
+    /** The nodes of the demo are not standalone either, but the launcher runs them. */
+    private boolean isOfApplication() {
+        return !plan.standalone() && !plan.resource(RemedyStyle.class).equals(Optional.of(RemedyStyle.COMMANDS));
+    }
+
     /** Stores the settings and the data directory of this startup for the next startup. */
     void storeSettings(int port) {
         if (data.identity().clusterId().isPresent()) {
@@ -166,6 +172,9 @@ final class StartMode {
             settings.put(LastStart.FREE_PORT, Integer.toString(port));
         }
         address().ifPresent(address -> settings.put(LastStart.ADDRESS, address));
+        if (isOfApplication()) {
+            settings.put(LastStart.EMBEDDED, "true");
+        }
         try {
             data.started(settings);
         } catch (IOException e) {

@@ -92,6 +92,17 @@ public final class StartRemedies {
                 "start this instance with the same awa.node.name, awa.join and awa.node.replace=true");
     }
 
+    /** Returns how to continue after most voters are permanently lost. */
+    public static Remedy recoverQuorum() {
+        String command = " and run awa recover --data DIR on its data directory";
+        String application = "stop this instance" + command;
+        return start(
+                "stop this server" + command,
+                "stop this server with systemctl stop awa" + command,
+                application,
+                application);
+    }
+
     /** Returns the remedy for a first node that has lost its data. */
     public static Remedy replaceAt(String address) {
         String start = "start it once with ";

@@ -2,6 +2,7 @@ package io.arewealive.standalone.system;
 
 import io.arewealive.core.base.files.Ownership;
 import io.arewealive.core.settings.sources.Sources;
+import io.arewealive.core.storage.log.LastStart;
 import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,9 +49,13 @@ public record Installation(boolean isPackage) {
 
     /**
      * Returns the command with which this user can start the server of a data directory. For the packaged server, the
-     * command also enables the service at boot.
+     * command also enables the service at boot. The directory of an embedded node gets no launcher command, because a
+     * server would take over the identity of that instance.
      */
     public static String startCommand(Path data) {
+        if (LastStart.read(data).containsKey(LastStart.EMBEDDED)) {
+            return "the start command of the application that embeds this node";
+        }
         if (!data.equals(DATA) || !hasSystemd()) {
             return "awa server --data " + CommandText.argument(data);
         }

@@ -117,11 +117,7 @@ public final class ServiceProblems {
 
     private static String remedy(ServiceStatus service, ServiceSection section, Wording wording) {
         if (service.node().isEmpty()) {
-            return "start a node whose settings have awa.services." + service.name()
-                    + (service.role().equals(ServiceInfo.MASTER)
-                            ? "; if this master is permanently gone: "
-                                    + wording.name(Remedies.deleteService(service.name()))
-                            : "");
+            return unmonitoredRemedy(service.name(), service.role(), wording);
         }
         Optional<MasterRules.Objection> refusal = section.startRefusal(service.name());
         if (refusal.isPresent()) {
@@ -134,6 +130,14 @@ public final class ServiceProblems {
                 + (service.actions().contains(ActionType.RESTART.word())
                         ? restartHint(service, isAnswering) + wording.name(Remedies.restart(service.name()))
                         : "");
+    }
+
+    /** The record of a service does not tell where the service was defined, so the remedy covers each place. */
+    static String unmonitoredRemedy(String name, String role, Wording wording) {
+        return "start a node that monitors it: one that defines it in its settings or in Java code, or one that can"
+                + " run its probe if it was added by command; "
+                + (role.equals(ServiceInfo.MASTER) ? "if this master is permanently gone: " : "if it is obsolete: ")
+                + wording.name(Remedies.deleteService(name));
     }
 
     private static String restartHint(ServiceStatus service, boolean isAnswering) {

@@ -319,7 +319,8 @@ public final class ServiceSection {
                             several
                                     + " have different settings for it, so the result depends on which node monitors it",
                             "make awa." + level.word() + "." + name
-                                    + " the same on all nodes, and restart the nodes that you change");
+                                    + " the same on all nodes, or its definition in Java code, and restart the nodes"
+                                    + " that you change");
                 })
                 .toList();
     }

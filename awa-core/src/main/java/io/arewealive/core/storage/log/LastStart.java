@@ -25,6 +25,9 @@ public final class LastStart {
     /** The key of the IP address of that host. */
     public static final String ADDRESS = "address";
 
+    /** The key that is present if an application embedded the node. */
+    public static final String EMBEDDED = "embedded";
+
     /** The name of the file in the data directory. */
     public static final String NAME = "last-start";
 

@@ -289,7 +289,8 @@ class NodeMachineTest {
             return !status.quorum()
                     && status.problems().stream()
                             .anyMatch(problem -> problem.message().startsWith("no quorum: 1 of 3")
-                                    && problem.remedy().startsWith("start the missing voters"));
+                                    && problem.remedy().startsWith("start the missing voters")
+                                    && problem.remedy().contains("awa recover"));
         });
 
         assertTrue(took.compareTo(detectionTime.plus(LocalCluster.LIVENESS.beat())) <= 0, took::toString);

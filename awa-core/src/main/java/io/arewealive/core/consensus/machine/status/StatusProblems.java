@@ -257,7 +257,8 @@ public final class StatusProblems {
     private String quorumRemedy() {
         return context.raft().membership().usesDatabase()
                 ? "start the missing nodes or database, or check the database, its connection pool and the network; until then this node cannot write or work"
-                : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost";
+                : "start the missing voters, or repair the network; until then nothing can be written, and nothing is lost."
+                        + " If they will never return, " + context.name(StartRemedies.recoverQuorum());
     }
 
     private Problem noLeader() {
