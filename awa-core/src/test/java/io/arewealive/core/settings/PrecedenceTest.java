@@ -2,6 +2,7 @@ package io.arewealive.core.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.arewealive.config.ConfigProblem;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,7 +128,9 @@ class PrecedenceTest {
                 .systemProperty("awa.unknown", "1");
 
         assertEquals(List.of(), fixture.problems());
-        assertEquals(List.of(), fixture.load().warnings());
+        assertEquals(
+                List.of("awa.unknown"),
+                fixture.load().warnings().stream().map(ConfigProblem::key).toList());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.arewealive.core.settings.keys.Catalogue;
 import io.arewealive.core.settings.keys.Keys;
 import io.arewealive.core.settings.types.ConfigProblems;
 import io.arewealive.core.settings.types.Origins;
+import io.arewealive.status.RemedyStyle;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -54,8 +55,32 @@ public final class SettingsLayers {
         files(namedFile(layers)).forEach(path -> file(path).ifPresent(layers::add));
         if (plan.standalone()) {
             new ClusterInfo(sources.workingDirectory(), problems).read().ifPresent(layers::add);
+        } else if (plan.resource(RemedyStyle.class).orElse(RemedyStyle.JAVA_CALLS) == RemedyStyle.JAVA_CALLS) {
+            warnOfIgnoredProperties(layers); // Spring Boot evaluates system properties itself
         }
         return layers;
+    }
+
+    /** Adds one warning for all system properties that look like settings. It omits their values, which may be secret. */
+    private void warnOfIgnoredProperties(List<SettingsLayer> layers) {
+        List<String> ignored = sources.systemProperties().keySet().stream()
+                .filter(key -> key.startsWith(Catalogue.PREFIX) && !Catalogue.isScriptProperty(key))
+                .filter(key -> layers.stream().noneMatch(layer -> usesProperty(layer, key)))
+                .sorted()
+                .toList();
+        if (!ignored.isEmpty()) {
+            problems.warn(
+                    String.join(", ", ignored),
+                    "system properties",
+                    "ignored, because an embedded node reads no system properties; call set(key, value) on the builder instead");
+        }
+    }
+
+    /** Returns true if the application has passed the property's value on, or refers to the property in a variable. */
+    private boolean usesProperty(SettingsLayer layer, String property) {
+        String value = sources.systemProperties().get(property);
+        return (layer.has(property) && layer.raw(property).equals(value))
+                || layer.keys().stream().anyMatch(key -> layer.raw(key).contains(":" + property));
     }
 
     /**
