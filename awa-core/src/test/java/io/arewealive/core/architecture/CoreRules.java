@@ -254,7 +254,7 @@ record CoreRules(String root) {
         Set<String> exempt = Set.of(
                 "DirectAlerts", // which node reports a lost quorum
                 "FenceDevices", // which devices are tested
-                "InstanceProblems", // which instances count
+                "InstanceMinimum", // which instances count
                 "LeaseLosses", // whether a loss was planned when it happened
                 "MaintenanceNotices",
                 "OperationProblems", // whether a node is drained

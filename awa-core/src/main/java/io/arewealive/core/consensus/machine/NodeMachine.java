@@ -19,6 +19,7 @@ import io.arewealive.core.consensus.machine.leases.LeaseKeepAlives;
 import io.arewealive.core.consensus.machine.leases.UncommittedRenewals;
 import io.arewealive.core.consensus.machine.membership.Admission;
 import io.arewealive.core.consensus.machine.membership.AlertTimers;
+import io.arewealive.core.consensus.machine.membership.ApplicationMarker;
 import io.arewealive.core.consensus.machine.membership.GracefulLeave;
 import io.arewealive.core.consensus.machine.membership.LeaderDuties;
 import io.arewealive.core.consensus.machine.membership.LossReports;
@@ -105,6 +106,7 @@ public final class NodeMachine {
     private final AlertTimers alertTimers;
     private final OwnRowUpdates ownRowUpdates;
     private final LossReports lossReports;
+    private final ApplicationMarker applicationMarker;
     private final Replication replication;
     private final LinearReads linearReads;
     private final LeaseExpiry leaseExpiry;
@@ -147,6 +149,7 @@ public final class NodeMachine {
         this.epochs = new Epochs(context);
         this.ownRowUpdates = new OwnRowUpdates(context, submissions);
         this.lossReports = new LossReports(context, submissions);
+        this.applicationMarker = new ApplicationMarker(context, submissions);
         this.presence = new NodePresence(context, statusPolling, duties::runSoon);
         this.descriptions = new DescriptionExchange(context);
         this.routing = new TreeRouting(context);
@@ -257,6 +260,7 @@ public final class NodeMachine {
         admission.tick();
         ownRowUpdates.tick();
         lossReports.tick();
+        applicationMarker.tick();
         gracefulLeave.tick();
         leaseExpiry.tick();
         keepAlives.tick();

@@ -200,7 +200,8 @@ public final class Keys {
     static final KeySpec<Integer> MIN_INSTANCES = KeySpec.of(
                     ReplicatedSettings.MIN_INSTANCES,
                     ValueTypes.count(0, 10_000),
-                    "Minimum number of running nodes, not counting witnesses. With fewer nodes, the"
+                    "Minimum number of running instances. Witnesses do not count, and servers count only in a cluster"
+                            + " that has never had an application instance. With fewer instances, the"
                             + " status reports a critical problem, but no work is stopped.")
             .defaultsTo(ReplicatedSettings.MIN_INSTANCES_DEFAULT)
             .asClusterWide();

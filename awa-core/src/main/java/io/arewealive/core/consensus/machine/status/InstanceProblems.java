@@ -4,7 +4,6 @@ import io.arewealive.core.consensus.machine.context.MachineContext;
 import io.arewealive.core.consensus.state.ClusterState;
 import io.arewealive.core.consensus.state.LossTimes;
 import io.arewealive.core.consensus.state.OfflineReason;
-import io.arewealive.core.consensus.state.ReplicatedSettings;
 import io.arewealive.core.consensus.state.Turnover;
 import io.arewealive.core.consensus.state.TurnoverHistory;
 import io.arewealive.core.problems.FailureSeries;
@@ -17,20 +16,15 @@ import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.Problem;
 import io.arewealive.status.ProblemCode;
-import io.arewealive.status.Role;
 import io.arewealive.status.Severity;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reports missing instances, which the node table does not show. Called from the node's loop only. */
 final class InstanceProblems {
-    private static final String SUBJECT = "instances";
-    private static final int MAX_NAMED = 5;
+    static final String SUBJECT = "instances";
 
     private final MachineContext context;
     private final LostRows lostRows;
@@ -70,11 +64,7 @@ final class InstanceProblems {
         if (lastCrash.isPresent() && lost.crashes().areTooMany(now)) {
             found.add(crashing(lost.crashes(), lastCrash.get()));
         }
-        int minimum = context.state().replicatedSettings().minInstances();
-        long running = nodes.stream().filter(InstanceProblems::isRunning).count();
-        if (running < minimum && context.raft().quorum()) {
-            found.add(tooFew(running, minimum, nodes));
-        }
+        new InstanceMinimum(context).problem(nodes, lost.missing()).ifPresent(found::add);
     }
 
     /** Returns the rows of the lost instances that {@link #addTo} has last reported. */
@@ -115,13 +105,6 @@ final class InstanceProblems {
         lost = new LostInstances(history.turnovers(), dismissed);
     }
 
-    private static boolean isRunning(NodeStatus node) {
-        return node.role() != Role.WITNESS
-                && (node.maintenance().isPresent()
-                        || node.state() == NodeState.ONLINE
-                        || node.state() == NodeState.SUSPECT);
-    }
-
     private Problem unreplaced(Turnover loss) {
         return new Problem(
                 ProblemCode.INSTANCE_LOST,
@@ -146,30 +129,6 @@ final class InstanceProblems {
     private String endOfWarning() {
         return "this warning expires after " + LostInstances.SHOWN.toMinutes() + " minutes, or dismiss it with: "
                 + context.name(Remedies.dismissLostInstances());
-    }
-
-    private Problem tooFew(long running, int minimum, List<NodeStatus> nodes) {
-        Set<String> present = nodes.stream()
-                .filter(InstanceProblems::isRunning)
-                .map(NodeStatus::name)
-                .collect(Collectors.toSet());
-        List<String> missing = Stream.concat(
-                        nodes.stream()
-                                .filter(node -> node.role() != Role.WITNESS)
-                                .map(NodeStatus::name),
-                        lost.missing().stream())
-                .filter(name -> !present.contains(name))
-                .distinct()
-                .limit(Math.min(MAX_NAMED, minimum - running))
-                .toList();
-        return new Problem(
-                ProblemCode.TOO_FEW_INSTANCES,
-                Severity.CRITICAL,
-                SUBJECT,
-                "only " + running + " running, " + minimum + " required"
-                        + (missing.isEmpty() ? "" : "; missing: " + String.join(", ", missing)),
-                "start more instances, or lower the minimum with: "
-                        + context.name(Remedies.changeSetting(ReplicatedSettings.MIN_INSTANCES)));
     }
 
     private static Instant timeOf(Turnover loss) {

@@ -118,7 +118,7 @@ public final class StatusBuilder {
                         .toList(),
                 context.setup().security(),
                 nodes,
-                problems.find(examined, zones, health.latest().problems()),
+                problems.find(nodes, examined, zones, health.latest().problems()),
                 Sections.EMPTY
                         .with(Section.ZONES, zones)
                         .with(Section.HEALTH_CHECKS, health.latest().rows()));

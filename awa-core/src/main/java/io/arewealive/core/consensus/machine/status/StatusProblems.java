@@ -106,7 +106,13 @@ public final class StatusProblems {
         return refusedPeers.add(from, why, context.nanos());
     }
 
-    List<Problem> find(List<NodeStatus> nodes, List<ZoneStatus> zones, List<Problem> ofHealth) {
+    /**
+     * Returns the problems, most severe first.
+     *
+     * @param all all rows of the status
+     * @param nodes the rows that may have problems
+     */
+    List<Problem> find(List<NodeStatus> all, List<NodeStatus> nodes, List<ZoneStatus> zones, List<Problem> ofHealth) {
         List<Problem> found = new ArrayList<>();
         addLocalProblems(found);
         addClusterProblems(found, zones);
@@ -122,7 +128,7 @@ public final class StatusProblems {
         OverloadBackoff.problem(context).ifPresent(found::add);
         boolean isMismatched = ownMismatch().isPresent(); // computed once, because it visits all nodes
         nodes.forEach(node -> addNodeProblems(node, isMismatched, found));
-        instanceProblems.addTo(found, nodes);
+        instanceProblems.addTo(found, all);
         found.addAll(ofHealth);
         packageCrashes.addTo(found, context.state().events(), Instant.ofEpochMilli(context.wallMillis()));
         addSettingProblems(found);

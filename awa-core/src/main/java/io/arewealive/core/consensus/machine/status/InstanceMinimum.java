@@ -1,0 +1,102 @@
+package io.arewealive.core.consensus.machine.status;
+
+import io.arewealive.core.consensus.machine.context.MachineContext;
+import io.arewealive.core.consensus.machine.membership.ApplicationMarker;
+import io.arewealive.core.consensus.state.OfflineReason;
+import io.arewealive.core.consensus.state.ReplicatedSettings;
+import io.arewealive.core.remedy.Remedies;
+import io.arewealive.status.NodeKind;
+import io.arewealive.status.NodeState;
+import io.arewealive.status.NodeStatus;
+import io.arewealive.status.Problem;
+import io.arewealive.status.ProblemCode;
+import io.arewealive.status.Role;
+import io.arewealive.status.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the running instances with {@code awa.min-instances}. Called from the node's loop only. */
+record InstanceMinimum(MachineContext context) {
+
+    private static final int MAX_NAMED = 5;
+
+    /**
+     * Returns a problem if too few instances are running, or if only servers are left of an application's cluster.
+     *
+     * @param nodes all rows of the status
+     * @param departed the names of the instances that have gone without a replacement, the latest first
+     */
+    Optional<Problem> problem(List<NodeStatus> nodes, List<String> departed) {
+        boolean isOfApplication = ApplicationMarker.isSet(context.state())
+                || nodes.stream().anyMatch(node -> node.info().kind() == NodeKind.APPLICATION);
+        List<NodeStatus> instances = nodes.stream()
+                .filter(node -> node.role() != Role.WITNESS)
+                .filter(node -> !isOfApplication || node.info().kind() != NodeKind.SERVER)
+                .toList();
+        long running = instances.stream().filter(InstanceMinimum::isRunning).count();
+        int minimum = context.state().replicatedSettings().minInstances();
+        // Without a quorum, this node may be partitioned, so it relies only on stops that it knows of.
+        boolean isCertain = context.raft().quorum() || instances.stream().allMatch(InstanceMinimum::hasStopped);
+        if (isOfApplication && running == 0 && isCertain && context.isInTable()) {
+            return Optional.of(noneRunning(minimum, missing(instances, departed, minimum)));
+        }
+        return running < minimum && context.raft().quorum()
+                ? Optional.of(tooFew(running, minimum, missing(instances, departed, minimum - running)))
+                : Optional.empty();
+    }
+
+    private static boolean isRunning(NodeStatus node) {
+        return node.maintenance().isPresent() || node.state() == NodeState.ONLINE || node.state() == NodeState.SUSPECT;
+    }
+
+    private static boolean hasStopped(NodeStatus node) {
+        OfflineReason reason = OfflineReason.of(node.reason());
+        return node.state() == NodeState.LEFT
+                || reason == OfflineReason.PROCESS_ENDED
+                || reason == OfflineReason.DID_NOT_RETURN;
+    }
+
+    private static String missing(List<NodeStatus> instances, List<String> departed, long count) {
+        Set<String> present = instances.stream()
+                .filter(InstanceMinimum::isRunning)
+                .map(NodeStatus::name)
+                .collect(Collectors.toSet());
+        List<String> names = Stream.concat(instances.stream().map(NodeStatus::name), departed.stream())
+                .filter(name -> !present.contains(name))
+                .distinct()
+                .limit(Math.min(MAX_NAMED, count))
+                .toList();
+        return names.isEmpty() ? "" : "; missing: " + String.join(", ", names);
+    }
+
+    private Problem noneRunning(int minimum, String missing) {
+        String message = "no application instance is running";
+        if (minimum == 0) {
+            return new Problem(
+                    ProblemCode.TOO_FEW_INSTANCES,
+                    Severity.INFO,
+                    InstanceProblems.SUBJECT,
+                    message,
+                    "start the application; to get an alert in this case, set a minimum with: "
+                            + context.name(Remedies.changeSetting(ReplicatedSettings.MIN_INSTANCES, "1")));
+        }
+        return critical(message + ", " + minimum + " required" + missing, "start the application");
+    }
+
+    private Problem tooFew(long running, int minimum, String missing) {
+        return critical("only " + running + " running, " + minimum + " required" + missing, "start more instances");
+    }
+
+    private Problem critical(String message, String start) {
+        return new Problem(
+                ProblemCode.TOO_FEW_INSTANCES,
+                Severity.CRITICAL,
+                InstanceProblems.SUBJECT,
+                message,
+                start + ", or lower the minimum with: "
+                        + context.name(Remedies.changeSetting(ReplicatedSettings.MIN_INSTANCES)));
+    }
+}
