@@ -13,7 +13,6 @@ import io.arewealive.node.NodeId;
 import io.arewealive.status.ClusterStatus;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -29,12 +28,6 @@ import java.util.stream.Stream;
 public final class PackageView {
     /** The value of {@link #round} while there is no probe round, so that no probe result counts. */
     public static final long NO_ROUND = 0;
-
-    /**
-     * How long a node's state may be unknown before the node counts as lost. A node that has just started knows nothing
-     * about the other nodes yet.
-     */
-    private static final Duration FIRST_CONTACT = Duration.ofSeconds(10);
 
     private final String name;
     private final RecordSnapshot records;
@@ -269,8 +262,8 @@ public final class PackageView {
         return row(node)
                 .map(each -> switch (each.state()) {
                     case ONLINE, SUSPECT -> false;
-                    case OFFLINE, LEFT -> true;
-                    case UNKNOWN -> each.since().plus(FIRST_CONTACT).isBefore(status.takenAt());
+                    case OFFLINE, LEFT -> !FirstContact.isAwaited(status, each);
+                    case UNKNOWN -> each.since().plus(FirstContact.TIMEOUT).isBefore(status.takenAt());
                 })
                 .orElse(true);
     }

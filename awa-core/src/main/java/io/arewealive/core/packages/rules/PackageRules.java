@@ -396,7 +396,7 @@ public record PackageRules(PackagesSnapshot packages, PackageRelations relations
         return packages.status().nodes().stream()
                 .anyMatch(better -> priority(name, better.name()) > own
                         && isAllowed(name, better.name())
-                        && !PackagesSnapshot.isAway(better)
+                        && !packages.isAway(better)
                         && !packages.candidates(name).contains(better.name()));
     }
 

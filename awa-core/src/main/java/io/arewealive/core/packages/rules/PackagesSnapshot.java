@@ -4,6 +4,7 @@ import io.arewealive.core.failover.leadership.LeadershipView;
 import io.arewealive.core.failover.leadership.rules.ClusterSnapshot.HeldLease;
 import io.arewealive.core.failover.leadership.rules.LeaderRecord;
 import io.arewealive.core.packages.records.DesiredPackageState;
+import io.arewealive.core.packages.records.FirstContact;
 import io.arewealive.core.packages.records.HostFacts;
 import io.arewealive.core.packages.records.ListedNodes;
 import io.arewealive.core.packages.records.PackageDefinition;
@@ -161,8 +162,9 @@ public record PackagesSnapshot(
     /**
      * Returns whether the node is not expected to run packages soon. A node whose state is still unknown may come up.
      */
-    static boolean isAway(NodeStatus node) {
-        return node.state() == NodeState.OFFLINE || node.state() == NodeState.LEFT || isInMaintenance(node);
+    boolean isAway(NodeStatus node) {
+        boolean isAbsent = node.state() == NodeState.OFFLINE || node.state() == NodeState.LEFT;
+        return (isAbsent && !FirstContact.isAwaited(status, node)) || isInMaintenance(node);
     }
 
     /**

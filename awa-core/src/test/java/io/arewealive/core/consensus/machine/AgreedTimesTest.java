@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.arewealive.core.consensus.step.NodeSnapshot;
+import io.arewealive.core.packages.records.FirstContact;
 import io.arewealive.core.simulation.LocalCluster;
 import io.arewealive.event.Event;
 import io.arewealive.event.EventStream;
@@ -131,6 +132,10 @@ class AgreedTimesTest {
         Problem worst = cluster.host(1).snapshot().status().problems().get(0);
         assertEquals(ProblemCode.NODE_OFFLINE, worst.code());
         assertEquals(Severity.CRITICAL, worst.severity());
+        assertTrue(FirstContact.isAwaited(cluster.host(1).snapshot().status(), statusOf(1, 3)), "packages wait");
+        assertFalse(FirstContact.isAwaited(cluster.host(2).snapshot().status(), statusOf(2, 3)));
+        cluster.run(SOON);
+        assertFalse(FirstContact.isAwaited(cluster.host(1).snapshot().status(), statusOf(1, 3)));
 
         cluster.boot(cluster.host(3));
         awaitState(1, 3, NodeState.ONLINE);
