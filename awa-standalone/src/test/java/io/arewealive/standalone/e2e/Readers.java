@@ -80,18 +80,21 @@ final class Readers {
         assertEventTableIsComplete(node);
     }
 
-    private static void assertPagesWork(LaunchedServer node) throws IOException, InterruptedException {
+    /** Returns the address of a page of a prepared server. */
+    static URI page(LaunchedServer node, String page) throws IOException {
         String port = Files.readAllLines(settings(node)).stream()
                 .filter(line -> line.startsWith(HTTP_PORT))
                 .findFirst()
                 .orElseThrow()
                 .substring(HTTP_PORT.length());
+        return URI.create("http://127.0.0.1:" + port + page);
+    }
+
+    private static void assertPagesWork(LaunchedServer node) throws IOException, InterruptedException {
         HttpClient client = HttpClient.newHttpClient();
         for (String page : PAGES) {
-            HttpResponse<String> response = client.send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + page))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response =
+                    client.send(HttpRequest.newBuilder(page(node, page)).build(), HttpResponse.BodyHandlers.ofString());
             assertEquals(200, response.statusCode(), () -> page + ": " + response.body());
         }
     }
