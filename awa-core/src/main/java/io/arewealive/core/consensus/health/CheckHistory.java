@@ -108,6 +108,10 @@ public final class CheckHistory {
             // The previous result counts, too, because a call may fail just after the database has returned.
             case EXPLAINED -> state.isFailing() && (isExplained || wasExplained);
             case RECOVERING -> outages > 0 && wasDownWithin(outages == 1 ? RECOVERY : STEADY, nanos);
+            case JUST_RECOVERED ->
+                outages > 0
+                        && state.isWorking()
+                        && wasDownWithin(options.interval().plus(options.timeout()), nanos);
             case FLAPPING -> outages >= FLAPPING_OUTAGES && wasDownWithin(STEADY, nanos);
         };
     }

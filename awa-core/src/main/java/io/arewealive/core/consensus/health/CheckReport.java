@@ -39,7 +39,9 @@ public record CheckReport(
         /** The check was down too recently for work to move to its node. */
         RECOVERING,
         /** The check has gone down several times in a short period. */
-        FLAPPING
+        FLAPPING,
+        /** The check was down so recently that the other nodes may not have been called again since. */
+        JUST_RECOVERED
     }
 
     /** Copies the set. */
@@ -67,6 +69,7 @@ public record CheckReport(
         return new CheckReport(name, state, confirmed, sinceMillis, text, more);
     }
 
+    @SuppressWarnings("EnumOrdinal") // RecordedInterfaceTest fixes the order of the constants
     void write(WireWriter out) {
         out.text(name)
                 .u8(state.ordinal())
@@ -86,6 +89,7 @@ public record CheckReport(
                 traitsOf(in.i32()));
     }
 
+    @SuppressWarnings("EnumOrdinal") // RecordedInterfaceTest fixes the order of the constants
     private static int bit(Trait trait) {
         return 1 << trait.ordinal();
     }

@@ -99,6 +99,7 @@ public record NodeDescription(
     }
 
     /** Returns the binary form. */
+    @SuppressWarnings("EnumOrdinal") // RecordedInterfaceTest fixes the order of the constants
     public Bytes encode() {
         return new WireWriter()
                 .u8(kind.ordinal())

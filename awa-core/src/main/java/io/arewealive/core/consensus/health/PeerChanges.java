@@ -6,7 +6,6 @@ import io.arewealive.status.NodeInfo;
 import io.arewealive.status.NodeState;
 import io.arewealive.status.NodeStatus;
 import io.arewealive.status.PeerEvent;
-import io.arewealive.status.PeerEvent.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +51,8 @@ public final class PeerChanges {
         known.forEach((id, before) -> {
             if (!present.containsKey(id)) {
                 NodeStatus last = departures.getOrDefault(id, before);
-                events.add(new PeerEvent(last.state() == NodeState.OFFLINE ? Type.LOST : Type.LEFT, last));
+                events.add(new PeerEvent(
+                        last.state() == NodeState.OFFLINE ? PeerEvent.Type.LOST : PeerEvent.Type.LEFT, last));
             }
         });
         present.forEach(
@@ -70,20 +70,20 @@ public final class PeerChanges {
         return node.state() == NodeState.ONLINE || node.state() == NodeState.SUSPECT;
     }
 
-    private static List<Type> changesOf(@Nullable NodeStatus previous, NodeStatus node) {
+    private static List<PeerEvent.Type> changesOf(@Nullable NodeStatus previous, NodeStatus node) {
         if (previous == null) {
-            return List.of(Type.JOINED);
+            return List.of(PeerEvent.Type.JOINED);
         }
         NodeInfo before = previous.info();
         NodeInfo now = node.info();
-        List<Type> types = new ArrayList<>();
+        List<PeerEvent.Type> types = new ArrayList<>();
         if (!before.tags().equals(now.tags()) || !before.release().equals(now.release())) {
-            types.add(Type.TAGS_CHANGED);
+            types.add(PeerEvent.Type.TAGS_CHANGED);
         }
         if (before.health() != now.health()
                 || before.isReady() != now.isReady()
                 || !before.failingChecks().equals(now.failingChecks())) {
-            types.add(Type.HEALTH_CHANGED);
+            types.add(PeerEvent.Type.HEALTH_CHANGED);
         }
         return types;
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +46,22 @@ final class SharedCheck {
                 .toList();
         // A check that only one of several instances publishes says nothing about the other instances.
         this.isDownEverywhere = (counted.size() > 1 || counted.size() >= instances)
-                && counted.stream().allMatch(each -> each.check().state() == HealthState.DOWN);
+                && isOneOutage(counted.stream().map(Result::check).toList());
+    }
+
+    /**
+     * Returns true if all checks are down, or are just recovering from having been down together. The nodes notice the
+     * recovery one after another, which must not turn the outage into a warning about the last node.
+     */
+    private static boolean isOneOutage(List<CheckReport> checks) {
+        OptionalLong lastFailure = checks.stream()
+                .filter(each -> each.state() == HealthState.DOWN)
+                .mapToLong(CheckReport::sinceMillis)
+                .max();
+        return lastFailure.isPresent()
+                && checks.stream()
+                        .allMatch(each -> each.state() == HealthState.DOWN
+                                || (each.has(Trait.JUST_RECOVERED) && each.sinceMillis() > lastFailure.getAsLong()));
     }
 
     Stream<HealthCheckStatus> rows() {

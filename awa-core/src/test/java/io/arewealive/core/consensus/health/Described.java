@@ -24,7 +24,8 @@ public final class Described {
     public static CheckReport check(String name, HealthOptions options, String results) {
         var history = new CheckHistory(name, options, 0, 0);
         Duration time = Duration.ZERO;
-        for (char each : results.toCharArray()) {
+        for (int i = 0; i < results.length(); i++) {
+            char each = results.charAt(i);
             time = time.plusSeconds(each == '.' ? 60 : 5);
             if (each != '.') {
                 history.add(result(each), false, each == 'X', time.toNanos(), time.toMillis());

@@ -46,6 +46,9 @@ class HealthProblemsTest {
             many instances fail             | UDD UDD UDD UDD U | warning down on n1, n2, n3 and 1 more: refused
             all instances fail              | UDD UDD UDD      | critical down on all 3 instances: refused
             the others are about to confirm | UD UDD UD        | critical down on all 3 instances: refused
+            the first instance has recovered | UDDU UDDD       | critical down on n2: refused
+            only one instance stays down    | UDDUUU UDDDDD    | warning down on n2: refused
+            one fails after another         | UDDUU UUUUDD     | warning down on n2: refused
             the only instance fails         | UDD              | critical down on n1: refused
             all are degraded                | UGG UGG          | warning degraded on all 2 instances: slow
             a single call fails             | UD U             | info down on n1: refused
